@@ -1,6 +1,7 @@
 package org.tallystick.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -8,7 +9,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -29,6 +32,10 @@ import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.members.MembersContract.AdmitAccount;
+import org.tallystick.contract.members.QuotaRecords.Quota;
+import org.tallystick.contract.members.QuotaRecords.QuotaOf;
+import org.tallystick.contract.members.QuotaRecords.SetQuota;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.projection.SqlProjection;
 
 /** What one person, or one tenant's application, can take of the workers and of a database that others use too. */
@@ -39,7 +46,9 @@ class KitSharesTest {
     private static final int WORKERS_FOR_A_PERSON = 16;
     private static final int SEATS_OF_GUESTS_AT_AN_ADDRESS = 12;
     private static final int CONNECTIONS_FOR_LISTS = 4;
-    private static final int UNNAMED_DEPOSITS_OF_A_KEY = 20;
+
+    /** Until it holds an eighth of what is free of the 160 places of guests. */
+    private static final int UNNAMED_DEPOSITS_OF_A_GUEST = 18;
 
     record Linger() implements Operation.Read<String> {}
 
@@ -57,6 +66,9 @@ class KitSharesTest {
 
     /** Has filings revert until the service takes no more, and answers their number. */
     record FileInVain() implements Operation.Write<Integer> {}
+
+    /** Has the service send a large call that reverts. */
+    record CallInVain() implements Operation.Write<Boolean> {}
 
     /** Keeps handlers until it is opened, and counts them. */
     private static final class Barrier {
@@ -92,6 +104,7 @@ class KitSharesTest {
             counter.keep(Kind.of(Slip.class));
             counter.write(FileSlip.class, Access.ANYONE, (write, request) -> tryToFile(request));
             counter.write(FileInVain.class, Access.ANYONE, (write, request) -> fileInVain(request));
+            counter.write(CallInVain.class, Access.of(caller -> true), (write, request) -> callInVain(request));
             counter.read(ListSlowly.class, Access.ANYONE, (read, request) -> {
                 listsAskedFor.incrementAndGet();
                 return counter.kit().lists().select("select 1", row -> inList.pass());
@@ -118,6 +131,11 @@ class KitSharesTest {
                 reverts++;
             }
         }
+    }
+
+    private static boolean callInVain(WriteRequest request) {
+        request.callTogether(Collections.nCopies(30, new AdmitAccount("x".repeat(60), request.caller())));
+        return true;
     }
 
     @BeforeAll
@@ -214,7 +232,30 @@ class KitSharesTest {
         assertThat(fixture.stranger(0).call(new FileSlip()))
                 .as("after %d reverts", reverts)
                 .isTrue();
-        assertThat(reverts).isEqualTo(UNNAMED_DEPOSITS_OF_A_KEY);
+        assertThat(reverts).isEqualTo(UNNAMED_DEPOSITS_OF_A_GUEST);
+    }
+
+    @Test
+    void aKeyWhoseCallsRevertLeavesTheOrganisationItsQuota() {
+        ApplicationClient hostile = fixture.stranger(0);
+        long used = fixture.ledger(0)
+                .query(new QuotaOf(fixture.account(0, Application.SERVICE)))
+                .join()
+                .get(0)
+                .bytesUsed();
+        fixture.decide(List.of(new SetQuota("town", Optional.of(new Quota(used + (256 << 10), Quota.MAX)))));
+        try {
+            List<String> reasons = new ArrayList<>();
+            while (reasons.size() < 40 && !reasons.contains("TooMuchToday")) {
+                reasons.add(catchThrowableOfType(OperationRejectedException.class, () -> hostile.call(new CallInVain()))
+                        .getMessage());
+            }
+
+            assertThat(reasons).hasSizeGreaterThan(1).endsWith("TooMuchToday");
+            assertThat(hostile.call(new FileSlip())).as("another operation").isTrue();
+        } finally {
+            fixture.decide(List.of(new SetQuota("town", Optional.empty())));
+        }
     }
 
     @Test

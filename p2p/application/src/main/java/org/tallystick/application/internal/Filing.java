@@ -24,6 +24,7 @@ import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Secrets;
 import org.tallystick.application.internal.FilingShares.FiledSheet;
+import org.tallystick.application.internal.FilingShares.FilingPayer;
 import org.tallystick.application.internal.TermTable.TermRow;
 import org.tallystick.contract.Call;
 import org.tallystick.model.AccountId;
@@ -36,10 +37,18 @@ import org.tallystick.model.Hash;
  * and against a filing of this one whose outcome is unknown, the contract checks the session.
  */
 final class Filing {
-    private static final int VERSIONS_PER_TRANSACTION = 16;
+    static final int VERSIONS_PER_TRANSACTION = 16;
 
-    /** For whom something is filed: staff, another caller, or the service itself. The request of an enrolled key is entered. */
-    record Filer(Transactions transactions, Optional<IntentId> entered, Optional<AccountId> outsider) {}
+    /**
+     * For whom something is filed: staff, another caller, or the service itself. The request of an enrolled key is entered.
+     *
+     * @param payer asked only for a filing; empty for the service itself
+     */
+    record Filer(
+            Transactions transactions,
+            Optional<IntentId> entered,
+            Optional<AccountId> outsider,
+            Optional<Supplier<FilingPayer>> payer) {}
 
     /** An edit that has been checked against its kind and its dossier. */
     private record Checked(Edit<?> edit, Shelf shelf, Sheet sheet, Map<String, String> uniqueTerms) {}
@@ -129,8 +138,8 @@ final class Filing {
                 throw e;
             }
         };
-        List<Integer> numbers = filer.outsider()
-                .map(caller -> shares.within(caller, depositsOf(calls, checked), filing))
+        List<Integer> numbers = filer.payer()
+                .map(payer -> shares.within(payer.get(), depositsOf(calls, checked), filing))
                 .orElseGet(filing);
         for (int i = 0; i < calls.size(); i++) {
             Hash commitment = calls.get(i).shelved().sheet().commitment();

@@ -4,14 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.contract.Attachment;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /**
- * Bounds what callers who are not staff take of the service's room for deposits that no final call names. The deposit of a filing that
- * reverts stays there for an hour, and a caller can have filings revert at will. Safe for use by several threads.
+ * Divides the service's room for deposits that no final call names. The deposit of a filing that reverts stays there for an hour, and a
+ * caller can have filings revert at will. So a caller gets a part of what is still free, and later callers find room. Safe for use by
+ * several threads.
  */
 final class FilingShares {
     /** More than the workers of one key, so that only failed filings use it up. */
@@ -19,15 +21,37 @@ final class FilingShares {
 
     static final long MAX_BYTES_OF_A_KEY = 8 << 20;
 
-    /** About half of the service's room, as are the bytes. The rest is for staff and tasks. */
+    /** For callers who are not staff: about half of the service's room, as are the bytes. The rest is for staff and tasks. */
     static final int MAX_OF_ALL = 240;
 
     static final long MAX_BYTES_OF_ALL = 64 << 20;
 
+    /** What a holder allows one account. */
+    static final int MAX_OF_SERVICE = 500;
+
+    private static final long MAX_BYTES_OF_SERVICE = 128 << 20;
+
+    /** A key may hold what is free, divided by this; a member of staff, divided by the next. */
+    private static final long PARTS_FOR_A_KEY = 8;
+
+    private static final int PARTS_FOR_A_PERSON = 2;
+
     /** The attachment of a version, with the bytes of its file. */
     record FiledSheet(Attachment<?> sheet, long bytes) {}
 
-    private record FilingCharge(AccountId caller, FiledSheet filed) {}
+    /** Whose share a filing takes. */
+    sealed interface FilingPayer {}
+
+    /** A member of staff, with all keys. */
+    record StaffPayer(Hash person) implements FilingPayer {}
+
+    /** A key that the organisation has admitted, or keeps room for. */
+    record KnownPayer(AccountId key) implements FilingPayer {}
+
+    /** Any other key. It costs nothing to make, so its origin has a share too. */
+    record GuestPayer(AccountId key, List<String> origin) implements FilingPayer {}
+
+    private record FilingCharge(FilingPayer payer, FiledSheet filed) {}
 
     private final Predicate<Hash> isUnnamed;
 
@@ -43,41 +67,92 @@ final class FilingShares {
     /**
      * Does the work that deposits some versions and names them.
      *
-     * @throws LedgerBusyException if the caller's share is used up, or that of all callers
+     * @throws LedgerBusyException if the payer's share is used up
      */
-    <T> T within(AccountId caller, List<FiledSheet> versions, Supplier<T> filing) {
+    <T> T within(FilingPayer payer, List<FiledSheet> versions, Supplier<T> filing) {
         List<FilingCharge> charges =
-                versions.stream().map(filed -> new FilingCharge(caller, filed)).toList();
-        begin(caller, charges);
+                versions.stream().map(filed -> new FilingCharge(payer, filed)).toList();
+        // Staff import thousands of versions, which are named as the filing goes on.
+        int atOnce = payer instanceof StaffPayer ? Filing.VERSIONS_PER_TRANSACTION : charges.size();
+        List<FilingCharge> first = charges.stream().limit(atOnce).toList();
+        begin(payer, first);
         boolean hasFailed = true;
         try {
             T result = filing.get();
             hasFailed = false;
             return result;
         } finally {
-            end(charges, hasFailed);
+            end(first, hasFailed ? charges : List.of());
         }
     }
 
-    private synchronized void begin(AccountId caller, List<FilingCharge> charges) {
+    private synchronized void begin(FilingPayer payer, List<FilingCharge> charges) {
         failed.removeIf(charge -> !takesRoom(charge.filed().sheet()));
         List<FilingCharge> all = new ArrayList<>(underWay);
         all.addAll(failed);
-        List<FilingCharge> own =
-                all.stream().filter(charge -> charge.caller().equals(caller)).toList();
-        if (own.size() >= MAX_OF_A_KEY || bytesOf(own) >= MAX_BYTES_OF_A_KEY) {
-            throw new LedgerBusyException("too many filings of this key are under way, or have failed within an hour");
-        } else if (all.size() >= MAX_OF_ALL || bytesOf(all) >= MAX_BYTES_OF_ALL) {
+        boolean hasRoom =
+                payer instanceof StaffPayer ? hasRoomForStaff(payer, all) : hasRoomForKey(payer, bytesOf(charges), all);
+        if (!hasRoom) {
             throw new LedgerBusyException("too many filings are under way, or have failed within an hour");
         }
         underWay.addAll(charges);
     }
 
-    private synchronized void end(List<FilingCharge> charges, boolean hasFailed) {
-        underWay.removeAll(charges);
-        if (hasFailed) {
-            failed.addAll(charges);
+    /** Only the holder's own limit stops a person who holds nothing. */
+    private static boolean hasRoomForStaff(FilingPayer person, List<FilingCharge> all) {
+        List<FilingCharge> own = of(all, person::equals);
+        return own.isEmpty()
+                || (PARTS_FOR_A_PERSON * own.size() < MAX_OF_SERVICE - all.size()
+                        && PARTS_FOR_A_PERSON * bytesOf(own) < MAX_BYTES_OF_SERVICE - bytesOf(all));
+    }
+
+    private static boolean hasRoomForKey(FilingPayer key, long bytes, List<FilingCharge> all) {
+        List<FilingCharge> own = of(all, payer -> keyOf(payer).equals(keyOf(key)));
+        if (own.size() >= MAX_OF_A_KEY || bytesOf(own) >= MAX_BYTES_OF_A_KEY) {
+            return false;
         }
+        List<FilingCharge> others = of(all, payer -> !(payer instanceof StaffPayer));
+        long freePlaces = roomOf(key, MAX_OF_ALL) - others.size();
+        long freeBytes = roomOf(key, MAX_BYTES_OF_ALL) - bytesOf(others);
+        boolean isWithinPlaces =
+                PARTS_FOR_A_KEY * own.size() < freePlaces && heldByOrigin(key, others, List::size) < freePlaces;
+        boolean isWithinBytes = PARTS_FOR_A_KEY * bytesOf(own) < freeBytes
+                && heldByOrigin(key, others, FilingShares::bytesOf) < freeBytes
+                && (2 * bytes <= freeBytes || bytesOf(others) == 0); // large files leave room for small ones
+        return isWithinPlaces && (bytes == 0 || isWithinBytes);
+    }
+
+    /** Guests leave the last third to known keys. */
+    private static long roomOf(FilingPayer key, long ofAll) {
+        return key instanceof GuestPayer ? ofAll - ofAll / 3 : ofAll;
+    }
+
+    /** What the names of a guest's origin hold on average, as in {@link OriginShares}. */
+    private static double heldByOrigin(
+            FilingPayer key, List<FilingCharge> all, ToLongFunction<List<FilingCharge>> amount) {
+        return originOf(key).stream()
+                .mapToLong(name ->
+                        amount.applyAsLong(of(all, payer -> originOf(payer).contains(name))))
+                .average()
+                .orElse(0);
+    }
+
+    private static List<String> originOf(FilingPayer payer) {
+        return payer instanceof GuestPayer guest ? guest.origin() : List.of();
+    }
+
+    /** A key has one share, from whatever origin it calls. */
+    private static FilingPayer keyOf(FilingPayer payer) {
+        return payer instanceof GuestPayer guest ? new KnownPayer(guest.key()) : payer;
+    }
+
+    private static List<FilingCharge> of(List<FilingCharge> charges, Predicate<FilingPayer> payers) {
+        return charges.stream().filter(charge -> payers.test(charge.payer())).toList();
+    }
+
+    private synchronized void end(List<FilingCharge> ended, List<FilingCharge> left) {
+        underWay.removeAll(ended);
+        failed.addAll(left);
     }
 
     private boolean takesRoom(Attachment<?> sheet) {

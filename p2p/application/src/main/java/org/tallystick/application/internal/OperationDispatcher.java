@@ -30,6 +30,11 @@ import org.tallystick.application.Request;
 import org.tallystick.application.Staff;
 import org.tallystick.application.internal.Blueprint.Registered;
 import org.tallystick.application.internal.Filing.Filer;
+import org.tallystick.application.internal.FilingShares.FilingPayer;
+import org.tallystick.application.internal.FilingShares.GuestPayer;
+import org.tallystick.application.internal.FilingShares.KnownPayer;
+import org.tallystick.application.internal.FilingShares.StaffPayer;
+import org.tallystick.application.internal.SendingShares.OperationUser;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Signed;
@@ -89,6 +94,7 @@ final class OperationDispatcher {
     private final IntentCheck intents = new IntentCheck();
     private final RecentWrites recent = new RecentWrites();
     private final ReadingJournal readings;
+    private final SendingShares sending;
     private final CallerTurns parsing = new CallerTurns();
     private final CallerTurns handling = new CallerTurns();
     private final Map<String, RateLimit> limits = new ConcurrentHashMap<>();
@@ -102,6 +108,7 @@ final class OperationDispatcher {
         this.regulars = regulars;
         this.admitted = new AdmittedSeats(WORKERS_FOR_ADMITTED, workers);
         this.readings = new ReadingJournal(kit.link());
+        this.sending = new SendingShares(kit.link()::quotaLeft);
     }
 
     RecentWrites recent() {
@@ -239,6 +246,8 @@ final class OperationDispatcher {
      * a mark only beside an effect.
      */
     private Bytes carryOut(Registered operation, Object asked, Caller caller, Signed<Intent> signed, boolean isKnown) {
+        OperationUser user = new OperationUser(caller.caller(), operation.name());
+        Operation.require(caller.isStaff() || sending.hasRoom(user, kit.now()), "TooMuchToday");
         IntentId id = new IntentId(caller.caller(), signed.statement().number());
         Set<Hash> seen = new LinkedHashSet<>();
         List<Hash> named = new ArrayList<>();
@@ -248,9 +257,12 @@ final class OperationDispatcher {
             return new EnterWrite(signed, List.copyOf(named));
         };
         Transactions transactions = new Transactions(
-                kit.link(), Optional.of(caller.isEnrolled() ? entry : () -> markOf(id, signed.statement())));
+                kit.link(),
+                Optional.of(caller.isEnrolled() ? entry : () -> markOf(id, signed.statement())),
+                bytes -> sending.charge(user, bytes));
         Optional<AccountId> outsider = caller.isStaff() ? Optional.empty() : Optional.of(caller.caller());
-        Filer filer = new Filer(transactions, caller.person().map(person -> id), outsider);
+        Filer filer = new Filer(
+                transactions, caller.person().map(person -> id), outsider, Optional.of(() -> payerOf(caller)));
         Request request = new SignedRequest(kit, caller, filer);
         Bytes answer = enteringRefusal(
                         operation,
@@ -270,6 +282,14 @@ final class OperationDispatcher {
         if (!seen.isEmpty() && caller.withPresentEnrolment().isEnrolled()) {
             readings.enter(caller.caller(), operation.name(), seen);
         }
+    }
+
+    private FilingPayer payerOf(Caller caller) {
+        AccountId key = caller.caller();
+        if (caller.isStaff()) {
+            return new StaffPayer(caller.person().orElseThrow());
+        }
+        return isAdmitted(key) || regulars.test(key) ? new KnownPayer(key) : new GuestPayer(key, caller.origin());
     }
 
     /** A refusal can tell what a dossier holds, such as whose a number is. So staff get it only once their reading is entered. */

@@ -25,7 +25,12 @@ class ServiceClerk implements Clerk {
     /** For work that no caller has asked for. */
     static Clerk ofTask(RunningKit kit) {
         return new ServiceClerk(
-                kit, new Filer(new Transactions(kit.link(), Optional.empty()), Optional.empty(), Optional.empty()));
+                kit,
+                new Filer(
+                        new Transactions(kit.link(), Optional.empty()),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty()));
     }
 
     final RunningKit kit() {

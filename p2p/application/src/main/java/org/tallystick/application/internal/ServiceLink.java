@@ -17,6 +17,8 @@ import org.tallystick.application.Secrets;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Query;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.members.QuotaRecords.QuotaOf;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
@@ -104,6 +106,17 @@ final class ServiceLink {
             throw new LedgerBusyException("the application is closing");
         }
         return ledger().state();
+    }
+
+    /** The bytes that the quotas of the service and of its organisation still allow today; without quotas, the largest number. */
+    long quotaLeft() {
+        if (!ledger().genesis().lists(MembersContract.ID)) {
+            return Long.MAX_VALUE;
+        }
+        return query(new QuotaOf(account)).stream()
+                .mapToLong(use -> use.refilledAt(now()).bytesLeft())
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 
     Counters counters(String of) {

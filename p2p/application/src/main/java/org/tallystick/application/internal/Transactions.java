@@ -5,14 +5,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.RevertedException;
 import org.tallystick.api.SubmitException;
+import org.tallystick.api.SubmitResult;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.batch.BatchContract;
+import org.tallystick.model.Receipt;
 
 /**
  * Sends the service's transactions for one request or task. Until one has succeeded, each begins with the request's mark, which the
@@ -22,11 +25,21 @@ final class Transactions {
     private static final int MAX_UNDER_WAY = 16;
     private static final Duration VALIDITY = Duration.ofSeconds(60);
 
+    /** About what a quota is charged besides the calls: signature, receipt, and on a quiet ledger the block. */
+    private static final long OVERHEAD_BYTES = 3 << 10;
+
     private final ServiceLink link;
+    private final LongConsumer charged;
     private Optional<Supplier<Call<?>>> mark;
 
     /** @param mark makes the call that says that the request was received; empty for a task */
     Transactions(ServiceLink link, Optional<Supplier<Call<?>>> mark) {
+        this(link, mark, bytes -> {});
+    }
+
+    /** @param charged is told about how many bytes of the quota each transaction has taken; on any thread, and must not block */
+    Transactions(ServiceLink link, Optional<Supplier<Call<?>>> mark, LongConsumer charged) {
+        this.charged = charged;
         this.link = link;
         this.mark = mark;
     }
@@ -83,8 +96,21 @@ final class Transactions {
         }
     }
 
+    private static long chargeOf(BatchContract.Batch batch, Receipt receipt) {
+        long calls =
+                batch.calls().stream().mapToLong(part -> part.call().size()).sum();
+        long events = receipt.events().stream()
+                .mapToLong(event -> event.data().size())
+                .sum();
+        return Math.max(receipt.resourcesUsed(), OVERHEAD_BYTES + calls + events);
+    }
+
     private CompletableFuture<List<Object>> begin(List<? extends Call<?>> calls) {
         return link.client().callAll(calls, VALIDITY).thenApply(result -> {
+            if (result.submitted() instanceof SubmitResult.Final ended
+                    && result.call() instanceof BatchContract.Batch batch) {
+                charged.accept(chargeOf(batch, ended.receipt()));
+            }
             try {
                 BatchContract.Answers answers = result.resultOrThrow();
                 return IntStream.range(0, calls.size()).mapToObj(answers::get).toList();

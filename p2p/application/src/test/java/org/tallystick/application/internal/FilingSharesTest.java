@@ -2,8 +2,10 @@ package org.tallystick.application.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -11,6 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.application.DossierContract.PrivateSheet;
 import org.tallystick.application.internal.FilingShares.FiledSheet;
+import org.tallystick.application.internal.FilingShares.FilingPayer;
+import org.tallystick.application.internal.FilingShares.GuestPayer;
+import org.tallystick.application.internal.FilingShares.KnownPayer;
+import org.tallystick.application.internal.FilingShares.StaffPayer;
 import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Blob;
 import org.tallystick.contract.Deposit;
@@ -33,20 +39,37 @@ class FilingSharesTest {
     }
 
     private String file(int caller, long bytes) {
-        return shares.within(key(caller), List.of(version(bytes)), () -> "filed");
+        return file(new KnownPayer(key(caller)), bytes);
+    }
+
+    private String file(FilingPayer payer, long bytes) {
+        return shares.within(payer, List.of(version(bytes)), () -> "filed");
     }
 
     private void fail(int caller, long bytes, boolean afterDeposit) {
+        assertThat(fail(new KnownPayer(key(caller)), bytes, afterDeposit)).isInstanceOf(IllegalStateException.class);
+    }
+
+    /** Returns the number of failed filings that the payer gets. */
+    private int failWhileAllowed(FilingPayer payer, long bytes) {
+        int count = 0;
+        while (count < FilingShares.MAX_OF_SERVICE
+                && !(fail(payer, bytes, /* afterDeposit= */ true) instanceof LedgerBusyException)) {
+            count++;
+        }
+        return count;
+    }
+
+    private Throwable fail(FilingPayer payer, long bytes, boolean afterDeposit) {
         FiledSheet filed = version(bytes);
         DepositTerms terms = new DepositTerms(
-                "Slip", new DataClass("town", "private"), key(caller), key(0), Optional.empty(), Instant.EPOCH);
-        assertThatThrownBy(() -> shares.within(key(caller), List.of(filed), () -> {
-                    if (afterDeposit) {
-                        filed.sheet().deposited(new Deposit(terms, Hash.ZERO, List.of()));
-                    }
-                    throw new IllegalStateException("made for the test");
-                }))
-                .isInstanceOf(IllegalStateException.class);
+                "Slip", new DataClass("town", "private"), key(0), key(0), Optional.empty(), Instant.EPOCH);
+        return catchThrowable(() -> shares.within(payer, List.of(filed), () -> {
+            if (afterDeposit) {
+                filed.sheet().deposited(new Deposit(terms, Hash.ZERO, List.of()));
+            }
+            throw new IllegalStateException("made for the test");
+        }));
     }
 
     @Test
@@ -67,6 +90,48 @@ class FilingSharesTest {
     }
 
     @Test
+    void twoDozenKeysLeaveRoomForAnother() {
+        for (int caller = 0; caller < 24; caller++) {
+            failWhileAllowed(new KnownPayer(key(caller)), 3 << 20);
+            failWhileAllowed(new KnownPayer(key(caller)), 0);
+        }
+
+        assertThat(file(-1, 1 << 20)).isEqualTo("filed");
+    }
+
+    @Test
+    void newKeysOfOneAddressLeaveRoomForOtherGuests() {
+        IntStream.range(0, 100)
+                .forEach(caller -> failWhileAllowed(new GuestPayer(key(caller), List.of("network", "a")), 0));
+
+        assertThat(file(new GuestPayer(key(-1), List.of("network", "b")), 0)).isEqualTo("filed");
+    }
+
+    @Test
+    void guestsFromEverywhereLeaveRoomForKnownKeys() {
+        IntStream.range(0, FilingShares.MAX_OF_ALL)
+                .forEach(caller -> failWhileAllowed(new GuestPayer(key(caller), List.of("address " + caller)), 0));
+
+        assertThat(file(-1, 0)).isEqualTo("filed");
+    }
+
+    @Test
+    void oneOfficerLeavesMostOfTheRoomToColleaguesAndOtherCallers() {
+        assertThat(failWhileAllowed(new StaffPayer(Hash.ZERO), 0)).isBetween(100, FilingShares.MAX_OF_SERVICE / 3 + 1);
+
+        assertThat(file(new StaffPayer(key(1).hash()), 0)).isEqualTo("filed");
+        assertThat(file(1, 0)).isEqualTo("filed");
+    }
+
+    @Test
+    void anImportUnderWayStopsNoOtherFilingOfItsOfficer() {
+        StaffPayer officer = new StaffPayer(Hash.ZERO);
+        List<FiledSheet> many = Collections.nCopies(2 * FilingShares.MAX_OF_SERVICE, version(0));
+
+        assertThat(shares.within(officer, many, () -> file(officer, 0))).isEqualTo("filed");
+    }
+
+    @Test
     void whatIsFiledOrWasNeverDepositedDoesNotCount() {
         file(1, FilingShares.MAX_BYTES_OF_ALL);
         fail(1, FilingShares.MAX_BYTES_OF_ALL, /* afterDeposit= */ false);
@@ -78,7 +143,7 @@ class FilingSharesTest {
     void aFilingUnderWayCounts() {
         List<FiledSheet> large = List.of(version(FilingShares.MAX_BYTES_OF_A_KEY));
 
-        assertThatThrownBy(() -> shares.within(key(1), large, () -> file(1, 0)))
+        assertThatThrownBy(() -> shares.within(new KnownPayer(key(1)), large, () -> file(1, 0)))
                 .isInstanceOf(LedgerBusyException.class);
     }
 }

@@ -62,6 +62,7 @@ export default {
   'reason.NotAllowed': 'You may not do this, or you are no longer signed in.',
   'reason.WrongSignature': 'The signature of this browser is not right. Reload the page.',
   'reason.RequestExpired': 'This request came too late. Reload the page, and look whether it is still needed.',
+  'reason.TooMuchToday': 'You have done this too often today. Please try again tomorrow.',
   'reason.NumberUsed': 'This request could not be accepted. Please try again.',
   'reason.AlreadyReceived': 'We had this request already. Reload the page to see the result.',
   'reason.AlreadyInUse': 'Another file has this number or name already.',

@@ -65,6 +65,7 @@ export default {
   'reason.NotAllowed': 'U mag dit niet doen, of u bent niet meer ingelogd.',
   'reason.WrongSignature': 'De handtekening van deze browser klopt niet. Laad de pagina opnieuw.',
   'reason.RequestExpired': 'Dit verzoek kwam te laat. Laad de pagina opnieuw, en kijk of het nog nodig is.',
+  'reason.TooMuchToday': 'U hebt dit vandaag te vaak gedaan. Probeer het morgen opnieuw.',
   'reason.NumberUsed': 'Dit verzoek kon niet worden aangenomen. Probeer het opnieuw.',
   'reason.AlreadyReceived': 'We hadden dit verzoek al. Laad de pagina opnieuw om het resultaat te zien.',
   'reason.AlreadyInUse': 'Een ander dossier heeft dit nummer of deze naam al.',
