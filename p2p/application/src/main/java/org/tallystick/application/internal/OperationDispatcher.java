@@ -256,10 +256,9 @@ final class OperationDispatcher {
             seen.stream().limit(DossierContract.MAX_BATCH).forEach(named::add);
             return new EnterWrite(signed, List.copyOf(named));
         };
-        Transactions transactions = new Transactions(
-                kit.link(),
-                Optional.of(caller.isEnrolled() ? entry : () -> markOf(id, signed.statement())),
-                bytes -> sending.charge(user, bytes));
+        Supplier<Call<?>> mark =
+                () -> caller.withPresentEnrolment().isEnrolled() ? entry.get() : markOf(id, signed.statement());
+        Transactions transactions = new Transactions(kit.link(), Optional.of(mark), bytes -> sending.charge(user, bytes));
         Optional<AccountId> outsider = caller.isStaff() ? Optional.empty() : Optional.of(caller.caller());
         Filer filer = new Filer(
                 transactions, caller.person().map(person -> id), outsider, Optional.of(() -> payerOf(caller)));

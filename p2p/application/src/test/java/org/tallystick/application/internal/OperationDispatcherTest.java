@@ -20,6 +20,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.AccountClient;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBusyException;
@@ -29,10 +30,12 @@ import org.tallystick.application.DossierContract;
 import org.tallystick.application.DossierContract.Intent;
 import org.tallystick.application.KitOperations.SignedWrite;
 import org.tallystick.application.Operation;
+import org.tallystick.application.WriteRequest;
 import org.tallystick.application.internal.Blueprint.Registered;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.approvals.ApprovalsContract.PersonOf;
+import org.tallystick.contract.governance.GovernanceContract.Withdraw;
 import org.tallystick.contract.members.MembersContract.OrganisationOf;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.gateway.WebApplication.SignedInCaller;
@@ -78,6 +81,7 @@ class OperationDispatcherTest {
 
     private final Queue<Runnable> workers = new ArrayDeque<>();
     private final List<String> served = new ArrayList<>();
+    private final List<Object> sent = new ArrayList<>();
     private final List<AccountId> enrolled = new ArrayList<>(List.of(FORMER_OFFICER));
     private Health health = new Health.Running(Health.Role.VALIDATOR, List.of());
     private final RunningKit kit = kit();
@@ -104,6 +108,10 @@ class OperationDispatcherTest {
                                                 .filter(town -> given[0] instanceof OrganisationOf asked
                                                         && !List.of(GUEST, FORMER_OFFICER)
                                                                 .contains(asked.account()))));
+        AccountClient full = stub(AccountClient.class, Map.of("callAll", given -> {
+            sent.addAll((List<?>) given[0]);
+            throw new LedgerBusyException("no room for an entry");
+        }));
         ServiceLink link = new ServiceLink(
                 "town", stub(NodeApplication.Values.class, Map.of("signer", given -> KEY, "text", given -> "")));
         link.start(stub(
@@ -113,10 +121,7 @@ class OperationDispatcherTest {
                         "genesis", given -> GENESIS,
                         "chainId", given -> Hash.ZERO,
                         "now", given -> Instant.EPOCH,
-                        "account",
-                                given -> {
-                                    throw new LedgerBusyException("no room for an entry");
-                                },
+                        "account", given -> full,
                         "state", given -> state)));
         return new RunningKit(link, "town", () -> null, new SqlLists(link, null, null));
     }
@@ -235,12 +240,17 @@ class OperationDispatcherTest {
     }
 
     private CompletableFuture<Bytes> complain(Access access, Instant validUntil, PrivateKey signer) {
+        return complain(access, validUntil, signer, request -> served.add("complaint"));
+    }
+
+    private CompletableFuture<Bytes> complain(
+            Access access, Instant validUntil, PrivateKey signer, Function<WriteRequest, Object> handler) {
         SignedWrite unsigned = new SignedWrite("{}", Hash.ZERO, 1, validUntil, List.of());
         Signed<Intent> signed =
                 new DossierContract().codec().sign(Hash.ZERO, unsigned.intent("town", "Complain"), GUEST, signer);
         SignedWrite write = new SignedWrite("{}", Hash.ZERO, 1, validUntil, signed.signatures());
         Registered operation =
-                new Registered(Complain.class, true, access, (asked, request) -> served.add("complaint"));
+                new Registered(Complain.class, true, access, (asked, request) -> handler.apply((WriteRequest) request));
         return dispatcher.answer(
                 operation, new SignedInCaller(GUEST, List.of("address")), Bytes.utf8(TypedJson.write(write)));
     }
@@ -301,6 +311,18 @@ class OperationDispatcherTest {
         assertThatThrownBy(() ->
                         complain(Access.of(enrolled::add), Instant.EPOCH, KEY).join())
                 .hasMessageContaining("no room for an entry");
+    }
+
+    @Test
+    void aKeyThatIsEnrolledWhileItsHandlerRunsCausesNoCallWithoutAnEntry() {
+        Function<WriteRequest, Object> asOfficer = request -> {
+            enrolled.add(GUEST);
+            return request.call(new Withdraw());
+        };
+
+        assertThatThrownBy(() -> complain(ALL, Instant.EPOCH, KEY, asOfficer).join())
+                .hasMessageContaining("no room for an entry");
+        assertThat(sent).hasExactlyElementsOfTypes(DossierContract.EnterWrite.class, Withdraw.class);
     }
 
     @Test
