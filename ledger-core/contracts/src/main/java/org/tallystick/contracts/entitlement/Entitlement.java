@@ -89,7 +89,9 @@ public final class Entitlement extends HolderRecords {
                 lookup("payouts", PayoutId.class, Payout.class),
                 lookup("entries", EntryId.class, Payee.class),
                 lookup("lastBlocks", AccountId.class, Instant.class),
-                lookup("lastSuspensions", ShopId.class, Instant.class));
+                lookup("lastSuspensions", ShopId.class, Instant.class),
+                lookup("lastPauses", Scheme.class, Instant.class),
+                lookup("lastDismissals", Payee.class, Instant.class));
     }
 
     private void registerSchemes(SchemeRules schemes, ShopRules shops) {

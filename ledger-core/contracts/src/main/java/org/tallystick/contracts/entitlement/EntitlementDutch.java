@@ -242,6 +242,8 @@ final class EntitlementDutch {
             enterBill = rekening invoeren
             entries = bankboekingen
             lastBlocks = laatste blokkades
+            lastDismissals = laatste beëindigingen
+            lastPauses = laatste pauzes
             lastSuspensions = laatste schorsingen
             entry = bankboeking
             from = van

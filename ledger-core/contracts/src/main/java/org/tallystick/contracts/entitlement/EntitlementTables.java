@@ -74,6 +74,8 @@ import org.tallystick.model.Amount;
  * @param entries the marks of the bank entries that were used, and for whom
  * @param lastBlocks when each right was last blocked
  * @param lastSuspensions when each shop was last suspended in a town
+ * @param lastPauses when each scheme was last paused
+ * @param lastDismissals when each shop was last dismissed from a scheme
  */
 record EntitlementTables(
         StateMap<Scheme, Plan> plans,
@@ -97,7 +99,9 @@ record EntitlementTables(
         StateMap<PayoutId, Payout> payouts,
         StateMap<EntryId, Payee> entries,
         StateMap<AccountId, Instant> lastBlocks,
-        StateMap<ShopId, Instant> lastSuspensions) {
+        StateMap<ShopId, Instant> lastSuspensions,
+        StateMap<Scheme, Instant> lastPauses,
+        StateMap<Payee, Instant> lastDismissals) {
 
     /** What an account is to the contract. */
     enum Usage {

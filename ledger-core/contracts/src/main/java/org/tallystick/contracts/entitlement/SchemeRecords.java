@@ -260,7 +260,10 @@ public abstract class SchemeRecords extends RecordContract {
      */
     public record SetScheme(Scheme scheme, Terms terms) implements Call<Void> {}
 
-    /** An issuer starts, pauses, resumes or closes a scheme. None waits again, and a closed one stays closed. */
+    /**
+     * An issuer starts, pauses, resumes or closes a scheme. None waits again, and a closed one stays closed. Resuming reverts with
+     * {@link WrongState} if a pause came after the order was prepared.
+     */
     public record SetState(Scheme scheme, State state) implements Call<Void> {}
 
     /** A clerk or issuer pauses an active scheme. */
@@ -276,7 +279,10 @@ public abstract class SchemeRecords extends RecordContract {
     /** The sender's shop stops taking part. It is still paid what it has earned. */
     public record Leave(Scheme scheme) implements Call<Void> {}
 
-    /** An issuer admits a shop for some products, or with none for all. */
+    /**
+     * An issuer admits a shop for some products, or with none for all. Reverts with {@link NotAdmitted} if a dismissal came after the
+     * order was prepared.
+     */
     public record Admit(
             Scheme scheme, AccountId shop, @MaxItems(16) List<Product> products) implements Call<Void> {}
 

@@ -83,6 +83,12 @@ record SchemeRules(EntitlementTables tables, Authority authority) {
         authority.issuer(context, call.scheme().name(), Amount.ZERO);
         Plan plan = tables.plan(context, call.scheme());
         require(plan.state() != State.CLOSED && call.state() != State.WAITING, new WrongState(plan.state()));
+        if (call.state() == State.PAUSED) {
+            tables.lastPauses().put(context, call.scheme(), context.timestamp());
+        } else if (call.state() == State.ACTIVE && plan.state() == State.PAUSED) {
+            Optional<Instant> last = tables.lastPauses().get(context, call.scheme());
+            require(!Authority.isOrderedBefore(context, last), new WrongState(State.PAUSED));
+        }
         putState(context, call.scheme(), plan, call.state());
     }
 
@@ -93,6 +99,7 @@ record SchemeRules(EntitlementTables tables, Authority authority) {
             require(plan.state() == State.ACTIVE, new WrongState(plan.state()));
             putState(context, call.scheme(), plan, State.PAUSED);
         }
+        tables.lastPauses().put(context, call.scheme(), context.timestamp());
     }
 
     private void putState(CallContext context, Scheme scheme, Plan plan, State state) {

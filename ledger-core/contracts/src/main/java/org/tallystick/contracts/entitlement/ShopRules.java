@@ -36,6 +36,7 @@ record ShopRules(EntitlementTables tables, Authority authority) {
     void admit(Admit call, CallContext context) throws ContractRevert {
         authority.issuer(context, call.scheme().name(), Amount.ZERO);
         Payee shop = new Payee(call.scheme(), call.shop());
+        require(!Authority.isOrderedBefore(context, tables.lastDismissals().get(context, shop)), new NotAdmitted());
         put(context, shop, new Admission(tables.admission(context, shop).wish(), true, call.products()));
     }
 
@@ -43,6 +44,7 @@ record ShopRules(EntitlementTables tables, Authority authority) {
         authority.issuer(context, call.scheme().name(), Amount.ZERO);
         Payee shop = new Payee(call.scheme(), call.shop());
         put(context, shop, new Admission(tables.admission(context, shop).wish(), false, List.of()));
+        tables.lastDismissals().put(context, shop, context.timestamp());
     }
 
     private void put(CallContext context, Payee shop, Admission admission) throws ContractRevert {

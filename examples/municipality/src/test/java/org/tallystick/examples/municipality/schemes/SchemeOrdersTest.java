@@ -122,6 +122,21 @@ class SchemeOrdersTest {
     }
 
     @Test
+    void anOrderToResumeLiftsNoLaterPause() {
+        Scheme scheme = people.scheme("Pauze");
+        town.officer(new PauseScheme(scheme));
+        Draft forgotten = town.officer(new ResumeScheme(scheme));
+        town.carryOut(new ResumeScheme(scheme));
+        town.officer(new PauseScheme(scheme));
+
+        town.tryToApprove(forgotten);
+
+        assertThat(stateOf(scheme)).isEqualTo(State.PAUSED);
+        town.carryOut(new ResumeScheme(scheme));
+        assertThat(stateOf(scheme)).isEqualTo(State.ACTIVE);
+    }
+
+    @Test
     void thePresentTermsStandBesideAnExtensionOnlyWhileItWaits() {
         Scheme scheme = people.scheme("Verlengd");
         Draft order = town.officer(new ExtendScheme(scheme, 2_000_000, LocalDate.of(2028, 6, 30)));
