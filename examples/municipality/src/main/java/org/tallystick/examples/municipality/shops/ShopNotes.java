@@ -1,6 +1,7 @@
 package org.tallystick.examples.municipality.shops;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Orders.Adoption;
@@ -44,7 +45,7 @@ record ShopNotes(Town town) {
                 notes.add(Note.of("shops.removes", "name", ShopRegister.nameOf(town, call.account())));
             }
         }
-        for (Reinstate call : order.calls(Reinstate.class)) {
+        for (Reinstate call : new LinkedHashSet<>(order.calls(Reinstate.class))) {
             notes.add(Note.warning("shops.reinstates", "name", ShopRegister.nameOf(town, call.shop())));
         }
         return notes;

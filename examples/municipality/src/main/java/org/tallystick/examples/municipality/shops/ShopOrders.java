@@ -125,14 +125,16 @@ final class ShopOrders {
         return request.prepare(dismissing, steps);
     }
 
-    /** Gives a removed account back, unless the shop has a successor by then. */
+    /** Gives a removed account back, unless the shop has a successor or a later suspension by then. */
     Draft reinstate(ReinstateShop wish, WriteRequest request) {
         Operation.require(ShopRegister.isSuspended(town, wish.shop()), "NothingToDo");
-        List<Step> steps = new ArrayList<>(List.of(Step.of(new Reinstate(town.id(), wish.shop()))));
+        Reinstate reinstatement = new Reinstate(town.id(), wish.shop());
+        List<Step> steps = new ArrayList<>(List.of(Step.of(reinstatement)));
         Optional<Version<Business>> shop = town.shopInBusiness(wish.shop());
         if (shop.isPresent() && organisationOf(wish.shop()).isEmpty()) {
             steps.add(Step.of(
                     town.dossiers().whileCurrent(shop.get()),
+                    reinstatement,
                     new MembersContract.AdmitAccount(town.id().name(), wish.shop())));
         }
         return request.prepare(reinstating, steps);

@@ -142,6 +142,29 @@ class ShopOrdersTest {
     }
 
     @Test
+    void anOrderThatALaterSuspensionOvertakesGivesNoAccountBack() {
+        town.officer(new SuspendShop(shop));
+        town.carryOut(new DismissShop(shop, scheme));
+        Draft overtaken = town.officer(new ReinstateShop(shop));
+        town.officer(new SuspendShop(shop));
+
+        assertThat(town.tryToApprove(overtaken)).isNotEmpty();
+
+        assertThat(town.query(new OrganisationOf(shop))).isEmpty();
+    }
+
+    @Test
+    void aChangeOfTradeThatWaitsUndoesNoLaterDismissal() {
+        Draft change = town.officer(new ChangeShop(shop, Shopkeepers.details("De Tol", Trade.SPORT)));
+        town.carryOut(new DismissShop(shop, scheme));
+
+        town.tryToApprove(change);
+
+        assertThat(town.query(new AdmissionOf(scheme, shop)).admitted()).isFalse();
+        town.carryOut(admission(shop, scheme));
+    }
+
+    @Test
     void withAnotherTradeAShopSellsAnotherProductAndLeavesTheSchemesThatLackIt() {
         Scheme toys = toysOnly();
         town.carryOut(admission(shop, toys));
