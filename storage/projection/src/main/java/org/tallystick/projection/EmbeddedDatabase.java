@@ -1,6 +1,7 @@
 package org.tallystick.projection;
 
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -14,7 +15,10 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
 import javax.sql.DataSource;
+import org.h2.engine.SessionLocal;
+import org.h2.jdbc.JdbcConnection;
 import org.h2.jdbcx.JdbcDataSource;
+import org.h2.mvstore.MVStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
@@ -30,8 +34,11 @@ import org.tallystick.model.SafeText;
  * crash leaves can have a part of a transaction, rows that stay locked for ever, or an index that differs from its table. Such a file
  * is copied row by row into a new one, which removes the locks and builds the indexes. The crash is counted, so that each writer
  * knows that it must write its rows again.
+ *
+ * <p>H2 leaves the same file when it closes itself after a failed write, as on a full disk. So the file is looked at whenever it is
+ * opened. One that is not mended gives no connection, since its next close would hide the crash. Safe for use by several threads.
  */
-final class EmbeddedDatabase {
+final class EmbeddedDatabase extends DataSourceView {
     private static final Logger LOG = LoggerFactory.getLogger(SqlProjection.class);
     private static final String NAME = "lists";
     private static final String COPY = "copy";
@@ -46,9 +53,17 @@ final class EmbeddedDatabase {
 
     private static final int HEADER_BYTES = 512;
 
+    /** The free room that a copy may take, as a multiple of the file's size. */
+    private static final int ROOM_OF_COPY = 3;
+
+    private static final int MAX_FAILED_COPIES = 5;
+
     private final Path directory;
+    private WeakReference<MVStore> opened = new WeakReference<>(null); // guarded by this, as is the next
+    private int failedCopies;
 
     private EmbeddedDatabase(Path directory) {
+        super(sourceOf(directory.resolve(NAME)));
         this.directory = directory;
     }
 
@@ -65,15 +80,41 @@ final class EmbeddedDatabase {
         }
         EmbeddedDatabase database = new EmbeddedDatabase(own);
         try {
-            Interrupts.shield(database::mendIfCrashed);
+            Interrupts.shield(() -> database.mendIfCrashed(/* isStart= */ true));
         } catch (IOException e) { // the ledger does not depend on its lists
             LOG.warn("the lists in {} were not closed, and cannot be mended", own, SafeText.thrown(e));
         }
         return database;
     }
 
-    DataSource source() {
-        return sourceOf(NAME);
+    @Override
+    public Connection getConnection() throws SQLException {
+        return getConnection("", "");
+    }
+
+    @Override
+    public synchronized Connection getConnection(String user, String password) throws SQLException {
+        MVStore store = opened.get();
+        if (store == null || store.isClosed()) {
+            mendBeforeOpening();
+        }
+        Connection connection = database.getConnection(user, password);
+        SessionLocal session =
+                (SessionLocal) connection.unwrap(JdbcConnection.class).getSession();
+        opened = new WeakReference<>(session.getDatabase().getStore().getMvStore());
+        return connection;
+    }
+
+    private void mendBeforeOpening() throws SQLException {
+        try {
+            Interrupts.shield(() -> mendIfCrashed(/* isStart= */ false));
+        } catch (IOException e) {
+            throw new SQLException(
+                    "the embedded database was not closed, as on a full disk, and cannot be mended yet; make room for three"
+                            + " times its size, or stop the node and delete the directory lists",
+                    SqlSession.MISMATCH,
+                    e);
+        }
     }
 
     /** How often the database has been found as a crash left it. */
@@ -81,10 +122,10 @@ final class EmbeddedDatabase {
         return directory.resolve(CRASHES).toFile().length();
     }
 
-    private DataSource sourceOf(String name) {
+    private static DataSource sourceOf(Path name) {
         JdbcDataSource h2 = new JdbcDataSource();
         // It survives interrupts, and has no shutdown hook.
-        h2.setURL("jdbc:h2:retry:" + directory.resolve(name) + ";DB_CLOSE_ON_EXIT=FALSE");
+        h2.setURL("jdbc:h2:retry:" + name + ";DB_CLOSE_ON_EXIT=FALSE");
         return h2;
     }
 
@@ -92,27 +133,42 @@ final class EmbeddedDatabase {
         return directory.resolve(NAME + ENDING);
     }
 
-    private Void mendIfCrashed() throws IOException {
+    private synchronized Void mendIfCrashed(boolean isStart) throws IOException {
         if (Files.notExists(file())) {
             removeDrafts();
         } else if (wasLeftOpen()) {
+            if (!isStart) {
+                requireAnotherAttempt();
+            }
             try (FileChannel crashes = FileChannel.open(
                     directory.resolve(CRASHES), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
                 crashes.lock(); // another process may be starting too
                 if (wasLeftOpen()) {
                     crashes.write(ByteBuffer.wrap(new byte[] {'\n'}));
                     crashes.force(/* metaData= */ true);
+                    failedCopies++; // until it has succeeded
                     replaceByCopy();
+                    failedCopies = 0;
                 }
             }
         }
         return null;
     }
 
+    /** While the node runs, a copy must not fill the disk of its ledger, nor be repeated with each connection. */
+    private void requireAnotherAttempt() throws IOException {
+        if (failedCopies >= MAX_FAILED_COPIES) {
+            throw new IOException(failedCopies + " copies have failed; the next start tries again");
+        } else if (directory.toFile().getUsableSpace() < ROOM_OF_COPY * Files.size(file())) {
+            throw new IOException("the disk has too little room for a copy");
+        }
+    }
+
     /** Whether the file is neither closed nor in use. Only a file without the mark is locked, so no opening is disturbed. */
     private boolean wasLeftOpen() throws IOException {
         try (FileChannel channel = FileChannel.open(file(), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-            return !hasMarkOfClose(channel) && channel.tryLock() != null && !hasMarkOfClose(channel);
+            boolean isBeingMade = channel.size() == 0;
+            return !isBeingMade && !hasMarkOfClose(channel) && channel.tryLock() != null && !hasMarkOfClose(channel);
         } catch (OverlappingFileLockException inUseByThisProcess) {
             return false;
         }
@@ -140,7 +196,7 @@ final class EmbeddedDatabase {
     }
 
     private void writeScript() throws SQLException {
-        try (Connection old = sourceOf(NAME).getConnection();
+        try (Connection old = database.getConnection();
                 Statement statement = old.createStatement()) {
             try {
                 executeWithScript(old, "script to ?");
@@ -151,7 +207,7 @@ final class EmbeddedDatabase {
     }
 
     private void runScript() throws SQLException {
-        try (Connection copy = sourceOf(COPY).getConnection();
+        try (Connection copy = sourceOf(directory.resolve(COPY)).getConnection();
                 Statement statement = copy.createStatement()) {
             H2Heap.limitRows(copy); // until this connection closes the database
             executeWithScript(copy, "runscript from ?");

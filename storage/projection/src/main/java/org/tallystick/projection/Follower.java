@@ -10,6 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,7 +47,7 @@ final class Follower {
      */
     record Target(
             DataSource source,
-            long crashes,
+            LongSupplier crashes,
             String prefix,
             List<DerivedRows.Reference> derived,
             List<Callable<?>> creations,
@@ -228,7 +229,7 @@ final class Follower {
                         new ProjectionTracker(
                                 ledger,
                                 sql,
-                                target.crashes(),
+                                target.crashes().getAsLong(), // after connecting, which may count one
                                 target.derived(),
                                 mustStop,
                                 runtime::nanoTime,

@@ -49,6 +49,12 @@ final class RowWriter {
     /** A row that a table has; it is quarantined if a change of it has been rejected. */
     private record StoredRow(Bytes key, long height, boolean quarantined) {}
 
+    /** What is done with one page of a table's rows. */
+    @FunctionalInterface
+    private interface PageWork {
+        void run(List<StoredRow> page) throws SQLException;
+    }
+
     /** For one transaction. */
     RowWriter(SqlSession sql, Map<String, SqlTable> tables, RejectedRows rejected, BooleanSupplier cancelled)
             throws SQLException {
@@ -91,15 +97,36 @@ final class RowWriter {
 
     /** Removes the rows from a key on whose height is obsolete, except those whose replacement has been rejected. */
     void removeObsolete(SqlTable table, Bytes firstKey, LongPredicate obsolete) throws SQLException {
+        inPages(
+                table,
+                firstKey,
+                page -> page.stream()
+                        .filter(row -> obsolete.test(row.height()) && !row.quarantined())
+                        .forEachOrdered(row -> remove(table, row.key())));
+    }
+
+    /** Gives the rows of one height another. A single statement would keep them all in H2's heap. */
+    void changeHeight(SqlTable table, long height, long changed) throws SQLException {
+        String update = "update " + table.name() + " set block_height = ? where row_key = ?";
+        inPages(
+                table,
+                Bytes.EMPTY,
+                page -> sql.batch(
+                        update,
+                        page.stream()
+                                .filter(row -> row.height() == height)
+                                .map(row -> List.<Object>of(changed, row.key().toArray()))
+                                .toList()));
+    }
+
+    /** Goes through the rows from a key on, and flushes before and after each page. */
+    private void inPages(SqlTable table, Bytes firstKey, PageWork work) throws SQLException {
         flush();
         Optional<Bytes> from = Optional.of(firstKey);
         while (from.isPresent()) {
             // One row more than a page tells whether another page follows, and where it begins.
             List<StoredRow> found = storedRows(table, from.get(), KEYS_PER_QUERY + 1);
-            found.stream()
-                    .limit(KEYS_PER_QUERY)
-                    .filter(row -> obsolete.test(row.height()) && !row.quarantined())
-                    .forEachOrdered(row -> remove(table, row.key()));
+            work.run(found.stream().limit(KEYS_PER_QUERY).toList());
             flush();
             from = found.stream().skip(KEYS_PER_QUERY).findFirst().map(StoredRow::key);
         }

@@ -17,7 +17,8 @@ final class SqlPosition {
     static final String TABLE = "position";
     static final String COLUMNS = "id integer primary key, chain_id varchar(64) not null, block_height bigint not null,"
             + " block_hash varchar(64) not null, events_height bigint not null, skipped_blocks bigint not null,"
-            + " sole_validator boolean not null, crashes bigint default 0 not null";
+            + " sole_validator boolean not null, crashes bigint default 0 not null,"
+            + " events_before_crash bigint default 0 not null";
     static final String BLOCKS = "blocks";
     static final String BLOCKS_COLUMNS = "block_height bigint primary key, block_hash varchar(64) not null";
 
@@ -69,7 +70,7 @@ final class SqlPosition {
     /** Makes the next writer fill the tables again, and the logs too if asked. */
     static void forget(SqlSession sql, boolean events) throws SQLException {
         sql.execute("update " + sql.prefixed(TABLE) + " set block_height = -1"
-                + (events ? ", events_height = 0, skipped_blocks = 0" : ""));
+                + (events ? ", events_height = 0, skipped_blocks = 0, events_before_crash = 0" : ""));
     }
 
     /** Reads the position; empty in a new database. */
@@ -125,9 +126,24 @@ final class SqlPosition {
     boolean noteCrashes(long crashes) throws SQLException {
         boolean isNew = sql.finds("select 1 from " + sql.prefixed(TABLE) + " where crashes <> ?", crashes);
         if (isNew) {
-            sql.execute("update " + sql.prefixed(TABLE) + " set crashes = ?", crashes);
+            sql.execute(
+                    "update " + sql.prefixed(TABLE)
+                            + " set crashes = ?, events_before_crash = greatest(events_before_crash, events_height)",
+                    crashes);
         }
         return isNew;
+    }
+
+    /** How many blocks from one height to another had their events written before a crash made the logs go back. */
+    long writtenBeforeCrash(long from, long to) throws SQLException {
+        String query = "select count(*) from " + sql.prefixed(BLOCKS) + " where block_height between ? and ?"
+                + " and block_height <= (select events_before_crash from " + sql.prefixed(TABLE) + ")";
+        return sql.queryFirst(query, row -> row.getLong(1), from, to).orElseThrow();
+    }
+
+    /** The height of the last block whose hash is recorded, or 0. */
+    long lastLogged() throws SQLException {
+        return loggedUpTo(Long.MAX_VALUE).map(LoggedBlock::height).orElse(0L);
     }
 
     /** Records the hashes of blocks whose events have been written. */

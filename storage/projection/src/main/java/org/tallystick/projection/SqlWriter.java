@@ -199,7 +199,10 @@ final class SqlWriter {
 
     /** Any row may be missing after a crash of H2. Reads the state again, and goes back to the first block that the node keeps. */
     private Mark rewind(Mark from) throws SQLException {
-        long events = Math.min(from.events(), Math.max(0, ledger.chain().firstKept() - 1));
+        long lastPruned = Math.max(0, ledger.chain().firstKept() - 1);
+        // No hash vouches for the events of half a transaction, and a restore may have lost their blocks.
+        removeEventsAbove(Math.max(Math.max(from.events(), position.lastLogged()), lastPruned));
+        long events = Math.min(from.events(), lastPruned);
         return reload(from.withEvents(events, Math.min(from.skipped(), events)));
     }
 
@@ -208,6 +211,13 @@ final class SqlWriter {
         LOG.warn(
                 "the database has block {} of a history that the ledger has lost; its tables are rebuilt",
                 from.height());
+        removeEventsAbove(lastGood);
+        position.unlogAbove(lastGood);
+        long events = Math.min(from.events(), lastGood);
+        return reload(from.withEvents(events, Math.min(from.skipped(), events)));
+    }
+
+    private void removeEventsAbove(long lastGood) throws SQLException {
         Bytes firstLost = eventKey(lastGood + 1, 0);
         for (SqlTable table : tables.values()) {
             if (table.log()) {
@@ -215,9 +225,6 @@ final class SqlWriter {
                 rows.removeObsolete(table, firstLost, height -> true);
             }
         }
-        position.unlogAbove(lastGood);
-        long events = Math.min(from.events(), lastGood);
-        return reload(from.withEvents(events, Math.min(from.skipped(), events)));
     }
 
     /** Applies the changes of the next blocks, or the whole state if the node no longer has them. */
@@ -265,8 +272,7 @@ final class SqlWriter {
             for (SqlTable table : ofState) {
                 rejected.dropFrom(table, Bytes.EMPTY);
                 // Rows of another block with this height must not pass as new.
-                sql.execute(
-                        "update " + table.name() + " set block_height = ? where block_height = ?", height + 1, height);
+                rows.changeHeight(table, height, height + 1);
             }
             scan.forEach(entry -> write(entry, height));
             for (SqlTable table : ofState) {
@@ -324,16 +330,21 @@ final class SqlWriter {
                 if (pruned <= 0) {
                     throw new LedgerException("block " + (done + 1) + " cannot be read");
                 }
-                LOG.warn(
-                        "this node does not keep blocks {} to {}; the database lacks their events",
-                        done + 1,
-                        done + pruned);
-                skipped += pruned;
+                skipped += lackedAmong(done + 1, done + pruned);
                 done += pruned;
             }
         }
         position.log(logged);
         return mark.withEvents(done, skipped);
+    }
+
+    /** The number of those pruned blocks whose events the database lacks. */
+    private long lackedAmong(long first, long last) throws SQLException {
+        long lacked = last - first + 1 - position.writtenBeforeCrash(first, last);
+        if (lacked > 0) {
+            LOG.warn("this node does not keep blocks {} to {}; the database lacks their events", first, last);
+        }
+        return lacked;
     }
 
     private void write(FinalBlock block) {

@@ -1,6 +1,5 @@
 package org.tallystick.projection;
 
-import java.io.PrintWriter;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -8,11 +7,9 @@ import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.logging.Logger;
 import javax.sql.DataSource;
 import org.tallystick.model.Hash;
 
@@ -22,14 +19,13 @@ import org.tallystick.model.Hash;
  * <p>In PostgreSQL each transaction sets the search path for itself, so a pooler may move a connection between transactions.
  * Otherwise the session's setting is changed, and is restored before the connection goes back to its pool.
  */
-final class TenantSchema implements DataSource {
-    private final DataSource database;
+final class TenantSchema extends DataSourceView {
     private final String name;
     private final Map<Thread, Statement> running = new ConcurrentHashMap<>();
 
     /** With a name that needs no quotation marks. */
     TenantSchema(DataSource database, String name) {
-        this.database = database;
+        super(database);
         this.name = name;
     }
 
@@ -201,44 +197,5 @@ final class TenantSchema implements DataSource {
                 statement.execute(sql);
             }
         }
-    }
-
-    @Override
-    public PrintWriter getLogWriter() throws SQLException {
-        return database.getLogWriter();
-    }
-
-    @Override
-    public void setLogWriter(PrintWriter out) throws SQLException {
-        database.setLogWriter(out);
-    }
-
-    @Override
-    public int getLoginTimeout() throws SQLException {
-        return database.getLoginTimeout();
-    }
-
-    @Override
-    public void setLoginTimeout(int seconds) throws SQLException {
-        database.setLoginTimeout(seconds);
-    }
-
-    @Override
-    public Logger getParentLogger() throws SQLFeatureNotSupportedException {
-        return database.getParentLogger();
-    }
-
-    /** Never hands out the whole database. */
-    @Override
-    public <T> T unwrap(Class<T> type) throws SQLException {
-        if (!isWrapperFor(type)) {
-            throw new SQLException("the schema " + name + " is no " + type.getName());
-        }
-        return type.cast(this);
-    }
-
-    @Override
-    public boolean isWrapperFor(Class<?> type) {
-        return type.isInstance(this);
     }
 }

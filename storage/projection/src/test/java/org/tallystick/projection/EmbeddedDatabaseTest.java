@@ -1,6 +1,7 @@
 package org.tallystick.projection;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.tallystick.projection.ProjectionContract.inStep;
 
 import java.io.IOException;
@@ -137,6 +138,31 @@ class EmbeddedDatabaseTest {
 
         assertThat(sql("select note from notes")).containsExactly(Town.NASTY);
         assertThat(own).isDirectoryNotContaining("glob:**/copy*");
+    }
+
+    @Test
+    void aDatabaseThatHasClosedItselfIsMendedBeforeItIsOpenedAgain() throws SQLException {
+        SqlProjection running = SqlProjection.embedded(directory);
+        Town.sql(running.dataSource(), CREATE_NOTES);
+        crashDuring("insert into notes values (2, 'later'); commit", "index.", 1);
+
+        assertThat(Town.sql(running.dataSource(), "select id from notes where note = 'old'"))
+                .containsExactly("1");
+        assertThat(running.crashes()).isEqualTo(1);
+    }
+
+    @Test
+    void aFileWhoseCopyingHasFailedIsNotUsedUntilItIsMended() throws SQLException, IOException {
+        sql(CREATE_NOTES);
+        crashDuring("insert into notes values (2, 'later'); commit", "index.", 1);
+        Path obstacle = Files.createDirectories(directory.resolve("lists/copy.sql/obstacle"));
+        DataSource lists = source();
+        String query = "select id from notes where note = 'old'";
+
+        assertThatThrownBy(() -> Town.sql(lists, query)).hasMessageContaining("delete the directory lists");
+
+        Files.delete(obstacle);
+        assertThat(Town.sql(lists, query)).containsExactly("1");
     }
 
     @Test

@@ -51,7 +51,8 @@ class FollowerTest {
             throw new SQLException("refused", "08001");
         };
         follower = new Follower(
-                ledger, new Follower.Target(InMemoryH2.of(test), 0, "ledger_", List.of(), List.of(creation), turns));
+                ledger,
+                new Follower.Target(InMemoryH2.of(test), () -> 0, "ledger_", List.of(), List.of(creation), turns));
         follower.wake();
     }
 

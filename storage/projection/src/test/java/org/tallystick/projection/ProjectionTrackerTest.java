@@ -5,10 +5,14 @@ import static org.awaitility.Awaitility.await;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -20,7 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerChain;
 import org.tallystick.api.LedgerService;
+import org.tallystick.api.LedgerState;
 import org.tallystick.model.Hash;
 import org.tallystick.projection.DerivedRows.Reference;
 import org.tallystick.projection.ProjectionTracker.Status;
@@ -92,7 +98,91 @@ class ProjectionTrackerTest {
             case "health" -> healthOfSlowNode;
             default -> method.invoke(ledger, arguments);
         };
-        return (Ledger) Proxy.newProxyInstance(Ledger.class.getClassLoader(), new Class<?>[] {Ledger.class}, answers);
+        return proxy(Ledger.class, answers);
+    }
+
+    /** A node on the same chain that prunes all blocks up to a height while its state is read. */
+    private static Ledger pruningUpTo(long height) {
+        AtomicBoolean hasPruned = new AtomicBoolean();
+        LedgerState state = proxy(LedgerState.class, (proxy, method, arguments) -> {
+            hasPruned.compareAndSet(false, method.getName().equals("scan"));
+            return method.invoke(ledger.state(), arguments);
+        });
+        LedgerChain chain = proxy(LedgerChain.class, (proxy, method, arguments) -> {
+            if (hasPruned.get() && method.getName().equals("firstKept")) {
+                return height + 1;
+            } else if (hasPruned.get() && method.getName().equals("block") && (long) arguments[0] <= height) {
+                return CompletableFuture.completedFuture(Optional.empty());
+            }
+            return method.invoke(ledger.chain(), arguments);
+        });
+        return proxy(Ledger.class, (proxy, method, arguments) -> switch (method.getName()) {
+            case "state" -> state;
+            case "chain" -> chain;
+            default -> method.invoke(ledger, arguments);
+        });
+    }
+
+    private static <T> T proxy(Class<T> type, InvocationHandler answers) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, answers));
+    }
+
+    private Status stepAfterACrash(Ledger node) throws SQLException {
+        return new ProjectionTracker(node, sql, 1, List.of(), () -> false, () -> nanoTime, millis -> {}).step();
+    }
+
+    private List<Long> heightsOfEvents() throws SQLException {
+        return sql.query("select block_height from ledger_grants_given_events order by 1", row -> row.getLong(1));
+    }
+
+    @Test
+    void ofTheBlocksThatArePrunedAfterACrashOnlyThoseNeverWrittenAreSkipped() throws SQLException {
+        long written = trackerOf(ledger).step().verified().events();
+        List<Long> events = heightsOfEvents();
+        long missed = nextBlock().height();
+
+        Status status = stepAfterACrash(pruningUpTo(missed));
+
+        assertThat(status.verified().skipped()).isEqualTo(missed - written);
+        assertThat(heightsOfEvents()).isEqualTo(events);
+    }
+
+    @Test
+    void theEventsOfATableThatIsDroppedAfterACrashAreSkippedOnceTheirBlocksArePruned() throws SQLException {
+        trackerOf(ledger).step();
+        long written = stepAfterACrash(ledger).verified().events();
+        commit("drop table ledger_grants_given_events");
+
+        assertThat(stepAfterACrash(pruningUpTo(written)).verified().skipped()).isEqualTo(written);
+    }
+
+    @Test
+    void aCrashLeavesNoEventOfABlockThatThePositionLacksAndARestoreHasLost() throws SQLException {
+        trackerOf(ledger).step();
+        List<Long> events = heightsOfEvents();
+        long lost = ledger.head().height() + 1_000;
+        commit(
+                "insert into ledger_grants_given_events (row_key, row_value, block_height) values (?, x'', ?)",
+                ByteBuffer.allocate(Long.BYTES + Integer.BYTES).putLong(lost).array(),
+                lost);
+
+        stepAfterACrash(ledger);
+
+        assertThat(heightsOfEvents()).isEqualTo(events);
+    }
+
+    /** H2 keeps all rows that a statement changes in the heap, and a table can be larger than that. */
+    @Test
+    void readingTheStateAgainAtTheSameHeightUpdatesOneRowAtATime() throws SQLException {
+        Town.call(ledger, Town.grant(2, 1, ""));
+        trackerOf(ledger).step();
+        commit("set query_statistics true; set query_statistics_max_entries 10000");
+
+        stepAfterACrash(ledger);
+
+        String query = "select max(max_row_count) from information_schema.query_statistics"
+                + " where sql_statement like 'update ledger_grants_given %'";
+        assertThat(sql.query(query, row -> row.getLong(1))).containsExactly(1L);
     }
 
     private void commit(String statement, Object... values) throws SQLException {

@@ -44,6 +44,7 @@ final class DossierIndex {
     private final LongSupplier crashes;
     private final SearchTerms terms;
     private final ReentrantLock advancing = new ReentrantLock(/* fair= */ true);
+    private long crashesAtCursor; // guarded by advancing; a crash during a batch must not get into its witness
     private volatile boolean hasTables;
     private volatile long behind;
     private volatile long lastReached = -1; // below 0 until the first look, and after a failure
@@ -118,8 +119,9 @@ final class DossierIndex {
      * rows.
      */
     private Cursor trustedCursor() throws SQLException {
-        Optional<Cursor> stored = table.cursor(terms.scope()).filter(this::isOfThisHistory);
-        if (stored.isPresent()) {
+        Optional<Cursor> stored = table.cursor(terms.scope());
+        crashesAtCursor = crashes.getAsLong();
+        if (stored.isPresent() && isOfThisHistory(stored.get())) {
             return stored.get();
         }
         Cursor start = cursorAt(0);
@@ -140,7 +142,7 @@ final class DossierIndex {
     }
 
     private String witnessOf(Hash block) {
-        return Sha256.hash(Bytes.utf8(block.toHex() + " " + crashes.getAsLong() + " " + catalogue.outline()))
+        return Sha256.hash(Bytes.utf8(block.toHex() + " " + crashesAtCursor + " " + catalogue.outline()))
                 .toHex();
     }
 
