@@ -1,7 +1,6 @@
 package org.tallystick.projection;
 
 import java.io.IOException;
-import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -14,11 +13,10 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Optional;
 import javax.sql.DataSource;
-import org.h2.engine.SessionLocal;
-import org.h2.jdbc.JdbcConnection;
+import org.h2.api.ErrorCode;
 import org.h2.jdbcx.JdbcDataSource;
-import org.h2.mvstore.MVStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
@@ -58,12 +56,14 @@ final class EmbeddedDatabase extends DataSourceView {
 
     private static final int MAX_FAILED_COPIES = 5;
 
+    /** H2 ignores this setting when it joins an open database, and otherwise rejects it before it touches the file. */
+    private static final String ONLY_IF_OPEN = ";FILE_LOCK=NEVER_OPEN";
+
     private final Path directory;
-    private WeakReference<MVStore> opened = new WeakReference<>(null); // guarded by this, as is the next
-    private int failedCopies;
+    private int failedCopies; // guarded by this
 
     private EmbeddedDatabase(Path directory) {
-        super(sourceOf(directory.resolve(NAME)));
+        super(sourceOf(directory.resolve(NAME), ""));
         this.directory = directory;
     }
 
@@ -80,8 +80,8 @@ final class EmbeddedDatabase extends DataSourceView {
         }
         EmbeddedDatabase database = new EmbeddedDatabase(own);
         try {
-            Interrupts.shield(() -> database.mendIfCrashed(/* isStart= */ true));
-        } catch (IOException e) { // the ledger does not depend on its lists
+            database.mendUnlessOpen();
+        } catch (IOException | SQLException e) { // the ledger does not depend on its lists
             LOG.warn("the lists in {} were not closed, and cannot be mended", own, SafeText.thrown(e));
         }
         return database;
@@ -94,15 +94,33 @@ final class EmbeddedDatabase extends DataSourceView {
 
     @Override
     public synchronized Connection getConnection(String user, String password) throws SQLException {
-        MVStore store = opened.get();
-        if (store == null || store.isClosed()) {
-            mendBeforeOpening();
+        Optional<Connection> joined = join(user, password);
+        if (joined.isPresent()) {
+            return joined.get();
         }
-        Connection connection = database.getConnection(user, password);
-        SessionLocal session =
-                (SessionLocal) connection.unwrap(JdbcConnection.class).getSession();
-        opened = new WeakReference<>(session.getDatabase().getStore().getMvStore());
-        return connection;
+        mendBeforeOpening();
+        return database.getConnection(user, password);
+    }
+
+    /** Connects only if this process has the database open. The file must not be read then: POSIX would drop H2's lock on it. */
+    private Optional<Connection> join(String user, String password) throws SQLException {
+        try {
+            return Optional.of(sourceOf(directory.resolve(NAME), ONLY_IF_OPEN).getConnection(user, password));
+        } catch (SQLException e) {
+            if (e.getErrorCode() == ErrorCode.UNSUPPORTED_LOCK_METHOD_1) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    private void mendUnlessOpen() throws IOException, SQLException {
+        Optional<Connection> joined = join("", "");
+        if (joined.isPresent()) {
+            joined.get().close();
+        } else {
+            Interrupts.shield(() -> mendIfCrashed(/* isStart= */ true));
+        }
     }
 
     private void mendBeforeOpening() throws SQLException {
@@ -122,10 +140,10 @@ final class EmbeddedDatabase extends DataSourceView {
         return directory.resolve(CRASHES).toFile().length();
     }
 
-    private static DataSource sourceOf(Path name) {
+    private static DataSource sourceOf(Path name, String settings) {
         JdbcDataSource h2 = new JdbcDataSource();
         // It survives interrupts, and has no shutdown hook.
-        h2.setURL("jdbc:h2:retry:" + name + ";DB_CLOSE_ON_EXIT=FALSE");
+        h2.setURL("jdbc:h2:retry:" + name + ";DB_CLOSE_ON_EXIT=FALSE" + settings);
         return h2;
     }
 
@@ -207,7 +225,7 @@ final class EmbeddedDatabase extends DataSourceView {
     }
 
     private void runScript() throws SQLException {
-        try (Connection copy = sourceOf(directory.resolve(COPY)).getConnection();
+        try (Connection copy = sourceOf(directory.resolve(COPY), "").getConnection();
                 Statement statement = copy.createStatement()) {
             H2Heap.limitRows(copy); // until this connection closes the database
             executeWithScript(copy, "runscript from ?");

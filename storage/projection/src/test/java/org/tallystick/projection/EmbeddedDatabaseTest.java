@@ -2,6 +2,8 @@ package org.tallystick.projection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.tallystick.projection.ProjectionContract.inStep;
 
 import java.io.IOException;
@@ -10,6 +12,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import javax.sql.DataSource;
 import org.h2.engine.SessionLocal;
@@ -24,6 +27,8 @@ import org.tallystick.api.Ledger;
 class EmbeddedDatabaseTest {
     private static final String CREATE_NOTES = "create table notes (id int primary key, note varchar);"
             + " create index by_note on notes (note); insert into notes values (1, 'old')";
+
+    private static final Path LOCKS = Path.of("/proc/locks");
 
     @TempDir
     private Path directory;
@@ -163,6 +168,24 @@ class EmbeddedDatabaseTest {
 
         Files.delete(obstacle);
         assertThat(Town.sql(lists, query)).containsExactly("1");
+    }
+
+    /** Without its lock, a second process would take the file for a crashed one, and replace it. */
+    @Test
+    void aSecondProjectionInTheProcessLeavesTheFileLocked() throws SQLException, IOException {
+        assumeTrue(Files.isReadable(LOCKS), "needs Linux");
+        try (Connection open = source().getConnection()) {
+            String lock = ":" + Files.getAttribute(directory.resolve("lists/lists.mv.db"), "unix:ino") + " ";
+            assumeTrue(isListed(lock), "needs a file system whose locks are listed");
+
+            sql("select 1");
+
+            await().pollDelay(Duration.ZERO).until(() -> isListed(lock)); // a list that changes can skip a line
+        }
+    }
+
+    private static boolean isListed(String lock) throws IOException {
+        return Files.readString(LOCKS).contains(lock);
     }
 
     @Test
