@@ -152,8 +152,8 @@ final class EmbeddedDatabase extends DataSourceView {
     }
 
     private synchronized Void mendIfCrashed(boolean isStart) throws IOException {
-        if (Files.notExists(file())) {
-            removeDrafts();
+        if (Files.notExists(file()) || wasClosed()) {
+            removeDrafts(); // a copying may have been killed after its last step
         } else if (wasLeftOpen()) {
             if (!isStart) {
                 requireAnotherAttempt();
@@ -179,6 +179,12 @@ final class EmbeddedDatabase extends DataSourceView {
             throw new IOException(failedCopies + " copies have failed; the next start tries again");
         } else if (directory.toFile().getUsableSpace() < ROOM_OF_COPY * Files.size(file())) {
             throw new IOException("the disk has too little room for a copy");
+        }
+    }
+
+    private boolean wasClosed() throws IOException {
+        try (FileChannel channel = FileChannel.open(file())) {
+            return hasMarkOfClose(channel);
         }
     }
 
@@ -244,7 +250,7 @@ final class EmbeddedDatabase extends DataSourceView {
     private void removeDrafts() throws IOException {
         try (DirectoryStream<Path> drafts = Files.newDirectoryStream(directory, COPY + ".*")) {
             for (Path draft : drafts) {
-                Files.delete(draft);
+                Files.deleteIfExists(draft);
             }
         }
     }

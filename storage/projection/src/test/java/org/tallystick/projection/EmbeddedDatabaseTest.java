@@ -146,6 +146,15 @@ class EmbeddedDatabaseTest {
     }
 
     @Test
+    void aScriptThatOutlivesItsCopyingLeavesNoRows() throws SQLException, IOException {
+        sql(CREATE_NOTES);
+        Path script = Files.writeString(directory.resolve("lists/copy.sql"), "rows that no erasure reaches");
+
+        assertThat(SqlProjection.embedded(directory).crashes()).isZero();
+        assertThat(script).doesNotExist();
+    }
+
+    @Test
     void aDatabaseThatHasClosedItselfIsMendedBeforeItIsOpenedAgain() throws SQLException {
         SqlProjection running = SqlProjection.embedded(directory);
         Town.sql(running.dataSource(), CREATE_NOTES);
