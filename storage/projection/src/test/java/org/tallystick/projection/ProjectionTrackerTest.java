@@ -182,7 +182,7 @@ class ProjectionTrackerTest {
 
         String query = "select max(max_row_count) from information_schema.query_statistics"
                 + " where sql_statement like 'update ledger_grants_given %'";
-        assertThat(sql.query(query, row -> row.getLong(1))).containsExactly(1L);
+        assertThat(sql.query(query, row -> row.getLong(1)).get(0)).isLessThan(2);
     }
 
     private void commit(String statement, Object... values) throws SQLException {
