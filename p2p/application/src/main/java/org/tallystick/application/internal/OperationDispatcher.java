@@ -258,7 +258,8 @@ final class OperationDispatcher {
         };
         Supplier<Call<?>> mark =
                 () -> caller.withPresentEnrolment().isEnrolled() ? entry.get() : markOf(id, signed.statement());
-        Transactions transactions = new Transactions(kit.link(), Optional.of(mark), bytes -> sending.charge(user, bytes));
+        Transactions transactions =
+                new Transactions(kit.link(), Optional.of(mark), bytes -> sending.charge(user, bytes));
         Optional<AccountId> outsider = caller.isStaff() ? Optional.empty() : Optional.of(caller.caller());
         Filer filer = new Filer(
                 transactions, caller.person().map(person -> id), outsider, Optional.of(() -> payerOf(caller)));
