@@ -5,10 +5,10 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.postgresql.PGConnection;
 import org.postgresql.jdbc.AutoSave;
@@ -17,11 +17,11 @@ import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.SqlParameterValue;
-import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.function.SingletonSupplier;
 import org.tallystick.api.FinalEvent.Position;
 import org.tallystick.model.Hash;
 
@@ -32,6 +32,10 @@ final class JdbcListenerPositions implements ListenerPositions {
             + " block_time_ms bigint not null, scanned_height bigint, scanned_hash varchar(64),"
             + " primary key (chain_id, listener))";
 
+    private static final String SELECT =
+            "select block_height, event_index, block_hash, block_time_ms, scanned_height, scanned_hash"
+                    + " from listener_positions where chain_id = ? and listener = ?";
+
     /** Fails if the table is missing, or the transaction has been aborted. */
     private static final String PROBE = "select 1 from listener_positions where 1 = 0";
 
@@ -40,7 +44,7 @@ final class JdbcListenerPositions implements ListenerPositions {
 
     private final DataSource database;
     private final JdbcTemplate sql;
-    private final TransactionTemplate transactions;
+    private final Supplier<TransactionTemplate> transactions;
     private final String chain;
 
     /** The listeners that have gone on after a failed statement. */
@@ -48,10 +52,18 @@ final class JdbcListenerPositions implements ListenerPositions {
 
     private boolean hasTable; // guarded by this
 
-    private JdbcListenerPositions(DataSource database, PlatformTransactionManager manager, Hash chain) {
+    /** How an attempt to move a listener has ended. */
+    private enum Outcome {
+        OVERTAKEN,
+        SAVED,
+        SAVED_BEFORE_CALLBACKS,
+        ABORTED
+    }
+
+    private JdbcListenerPositions(DataSource database, Supplier<PlatformTransactionManager> manager, Hash chain) {
         this.database = database;
         this.sql = new JdbcTemplate(database);
-        this.transactions = new TransactionTemplate(manager);
+        this.transactions = SingletonSupplier.of(() -> new TransactionTemplate(manager.get()));
         this.chain = chain.toHex();
     }
 
@@ -59,26 +71,14 @@ final class JdbcListenerPositions implements ListenerPositions {
     static Optional<ListenerPositions> of(BeanFactory beans, Hash chain) {
         return Optional.ofNullable(beans.getBeanProvider(DataSource.class).getIfUnique())
                 .map(HostBeans::withoutTransactionProxy)
-                .map(found -> new JdbcListenerPositions(found, managerOf(found, beans), chain));
-    }
-
-    /**
-     * The host's transaction manager for a data source, or else a new one. A manager of another resource would not roll
-     * a position back. One for JPA is preferred, as it serves JDBC too.
-     */
-    private static PlatformTransactionManager managerOf(DataSource database, BeanFactory beans) {
-        return beans.getBeanProvider(PlatformTransactionManager.class).stream()
-                .filter(manager -> HostBeans.dataSourceOf(manager).equals(Optional.of(database)))
-                .min(Comparator.comparing(
-                        manager -> manager instanceof DataSourceTransactionManager)) // false sorts first
-                .orElseGet(() -> new DataSourceTransactionManager(database));
+                .map(found -> new JdbcListenerPositions(found, TransactionManagers.of(found, beans), chain));
     }
 
     @Override
     public Cursor load(String listener, Cursor first) {
         createTable();
         try {
-            return transactions.execute(status -> lock(listener).orElseGet(() -> insert(listener, first)));
+            return transactions.get().execute(status -> lock(listener).orElseGet(() -> insert(listener, first)));
         } catch (BadSqlGrammarException e) {
             synchronized (this) {
                 hasTable = false; // a restore may have taken it
@@ -102,46 +102,65 @@ final class JdbcListenerPositions implements ListenerPositions {
             return;
         }
         try {
-            transactions.executeWithoutResult(status -> sql.execute(PROBE));
+            transactions.get().executeWithoutResult(status -> sql.execute(PROBE));
         } catch (
                 BadSqlGrammarException
                         e) { // created only when missing, as the user may lack the right to create tables
-            transactions.executeWithoutResult(status -> sql.execute(CREATE));
+            transactions.get().executeWithoutResult(status -> sql.execute(CREATE));
         }
         hasTable = true;
     }
 
     @Override
     public boolean advance(String listener, Cursor from, Cursor next, Runnable work) {
+        Outcome outcome;
         try {
-            return attempt(listener, from, next, work);
+            outcome = attempt(listener, from, next, work);
         } catch (RuntimeException e) {
             if (!wasAborted(e)) {
                 throw e;
-            } else if (needSavepoints.add(listener)) {
-                return advance(listener, from, next, work); // once more, now with savepoints
             }
-            throw new ListenerException("it went on after a failed statement, which has ended its transaction");
+            outcome = Outcome.ABORTED;
         }
+        if (outcome != Outcome.ABORTED) {
+            return outcome != Outcome.OVERTAKEN;
+        } else if (needSavepoints.add(listener)) {
+            return advance(listener, from, next, work); // once more, now with savepoints
+        }
+        throw new ListenerException("it went on after a failed statement, which has ended its transaction");
     }
 
-    private boolean attempt(String listener, Cursor from, Cursor next, Runnable work) {
-        Boolean advanced = transactions.execute(status -> {
-            Optional<Position> stored = lock(listener).map(Cursor::handled);
-            if (!stored.equals(Optional.of(from.handled()))) {
-                return false;
+    private Outcome attempt(String listener, Cursor from, Cursor next, Runnable work) {
+        Outcome outcome = transactions.get().execute(status -> {
+            if (!isAt(from, lock(listener))) {
+                return Outcome.OVERTAKEN;
             }
             if (needSavepoints.contains(listener)) {
-                useSavepoints();
+                runWithSavepoints(work);
+            } else {
+                work.run();
             }
-            work.run();
             // Saving comes last because it fails if the work has aborted the transaction. A commit would not report
             // that.
             save(listener, next);
+            if (!hasCallbacks()) {
+                return Outcome.SAVED;
+            }
             checkAfterCallbacks();
-            return true;
+            return Outcome.SAVED_BEFORE_CALLBACKS;
         });
-        return Boolean.TRUE.equals(advanced);
+        boolean mayBeUndone =
+                outcome == Outcome.SAVED_BEFORE_CALLBACKS && !next.handled().equals(from.handled());
+        return mayBeUndone && isStillAt(listener, from) ? Outcome.ABORTED : outcome;
+    }
+
+    private static boolean isAt(Cursor expected, Optional<Cursor> stored) {
+        return stored.map(Cursor::handled).equals(Optional.of(expected.handled()));
+    }
+
+    /** Spring only logs a failure in {@code beforeCompletion}, so only the stored row shows whether the commit was one. */
+    private boolean isStillAt(String listener, Cursor from) {
+        return isAt(from, transactions.get().execute(status -> select(SELECT, listener)));
     }
 
     private static boolean wasAborted(Throwable fault) {
@@ -153,29 +172,33 @@ final class JdbcListenerPositions implements ListenerPositions {
         return false;
     }
 
+    private static boolean hasCallbacks() {
+        return TransactionSynchronizationManager.isSynchronizationActive()
+                && !TransactionSynchronizationManager.getSynchronizations().isEmpty();
+    }
+
     /** Callbacks that the work has registered run between the saving and the commit, and can abort the transaction too. */
     private void checkAfterCallbacks() {
-        if (TransactionSynchronizationManager.isSynchronizationActive()
-                && !TransactionSynchronizationManager.getSynchronizations().isEmpty()) {
-            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-                @Override
-                public void beforeCommit(
-                        boolean readOnly) { // the last: none has a later order, or was registered later
-                    sql.execute(PROBE);
-                }
-            });
-        }
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void beforeCommit(boolean readOnly) { // the last: none has a later order, or was registered later
+                sql.execute(PROBE);
+            }
+        });
     }
 
     /**
      * Makes a failed statement undo only itself until the transaction ends, as in other databases. Savepoints cost, so only
      * listeners that need them get them.
      */
-    private void useSavepoints() {
-        sql.execute((ConnectionCallback<Void>) connection -> {
-            Autosave.untilCompletion(connection);
-            return null;
-        });
+    private void runWithSavepoints(Runnable work) {
+        TransactionSynchronization ending =
+                sql.execute((ConnectionCallback<TransactionSynchronization>) Autosave::begin);
+        try {
+            work.run();
+        } finally {
+            TransactionSynchronizationManager.registerSynchronization(ending); // after the callbacks of the work
+        }
     }
 
     @Override
@@ -185,18 +208,16 @@ final class JdbcListenerPositions implements ListenerPositions {
 
     /** Reads the cursor of a listener, and locks its row until the transaction ends. */
     private Optional<Cursor> lock(String listener) {
-        if (transaction().isEmpty()) {
+        Optional<Cursor> stored = select(SELECT + " for update", listener);
+        if (transaction().isEmpty()) { // with JTA the first statement binds the connection
             throw new ListenerException(
                     "the transaction manager of its database does not share its connection with JDBC");
         }
-        return sql
-                .query(
-                        "select block_height, event_index, block_hash, block_time_ms, scanned_height, scanned_hash"
-                                + " from listener_positions where chain_id = ? and listener = ? for update",
-                        (row, number) -> read(row),
-                        chain,
-                        listener)
-                .stream()
+        return stored;
+    }
+
+    private Optional<Cursor> select(String query, String listener) {
+        return sql.query(query, (row, number) -> read(row), chain, listener).stream()
                 .findFirst();
     }
 
@@ -235,16 +256,17 @@ final class JdbcListenerPositions implements ListenerPositions {
 
     /** A class of its own, as a host need not have PostgreSQL's driver. */
     private static final class Autosave {
-        static void untilCompletion(Connection connection) throws SQLException {
+        /** Turns savepoints on, and returns the callback that turns them off. */
+        static TransactionSynchronization begin(Connection connection) throws SQLException {
             PGConnection postgres = connection.unwrap(PGConnection.class);
             AutoSave before = postgres.getAutosave();
-            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            postgres.setAutosave(AutoSave.ALWAYS);
+            return new TransactionSynchronization() {
                 @Override
                 public void beforeCompletion() {
                     postgres.setAutosave(before);
                 }
-            });
-            postgres.setAutosave(AutoSave.ALWAYS);
+            };
         }
     }
 }

@@ -231,6 +231,30 @@ class SpringOnPostgresIT {
         });
     }
 
+    /** Does it in the last callback before the commit, whose exceptions Spring only logs. */
+    record Tidying(JdbcTemplate sql) {
+        @LedgerEventListener("tidying")
+        void note(Bell.Rung rung) {
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void beforeCompletion() {
+                    sql.update("insert into notes values (?)", rung.number());
+                    sql.update("insert into notes values (0)");
+                }
+            });
+        }
+    }
+
+    @Test
+    void aCallbackWhoseFailureSpringSwallowsGoesOnToo() throws SQLException {
+        Town.sql(database, "create table notes (number bigint primary key)");
+        host().withBean(Tidying.class).run(context -> {
+            ring(context, 1, 2, 3);
+
+            awaitNotes(database, 0L, 1L, 2L, 3L);
+        });
+    }
+
     @Entity
     @Table(name = "notes")
     public static class Note {
