@@ -1,11 +1,20 @@
 #!/bin/sh
 # Starts a made-up town and prints an address for each role: sh examples/municipality.sh; --help tells more.
+# shellcheck disable=SC2086 # options are split into words
 set -eu
 root=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd)
 module=examples/municipality
 . "$root/.mvn/launch.sh"
 pages=-XX:-UseLargePages
 [ "$(uname)" = Linux ] && pages=-XX:+UseTransparentHugePages
-exec "$java" -Xmn150m -Xmx2g -XX:+UseSerialGC "$pages" --enable-native-access=ALL-UNNAMED \
+# Java does not start with two collectors.
+case "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
+*-XX:+Use*GC*) collector='' ;;
+*) collector=-XX:+UseSerialGC ;;
+esac
+tuning="-Xmn150m -Xmx2g $collector $pages -Xlog:disable -Xlog:all=warning:stderr"
+# The option that keeps Java from announcing the directives also hides why it does not start.
+refusal=$("$java" $tuning -version 2>&1) || give_up "$refusal"
+exec "$java" $tuning --enable-native-access=ALL-UNNAMED \
     -XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput "-XX:CompilerDirectivesFile=$root/$module/compiler.directives" \
     -cp "$classpath" org.tallystick.examples.municipality.demo.TownCommand "$@"

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@code .mvn/launch.sh} in a made-up checkout, with a script in the place of Maven. */
 @Timeout(120)
@@ -90,23 +92,47 @@ class LauncherIT {
         assertThat(builds()).hasSize(2);
     }
 
+    /** The made-up town has no classes, so a Java that has started says that it finds none. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "-XX:+UseG1GC", "-Xlog:gc"})
+    void theTownStartsWithTheOptionsOfItsEnvironmentAndKeepsStandardOutputClean(String options) throws Exception {
+        Launch launch = launchTown(options);
+        assertThat(launch.err()).contains("Could not find or load main class");
+        assertThat(launch.out()).isEmpty();
+    }
+
+    @Test
+    void theTownSaysWhyJavaDoesNotStart() throws Exception {
+        Launch launch = launchTown("-Xms3g");
+        assertThat(launch.status()).isEqualTo(ExitStatus.CANNOT_RUN);
+        assertThat(launch.err()).contains("heap size");
+    }
+
+    private Launch launchTown(String javaOptions) throws IOException, InterruptedException {
+        Files.createDirectories(root.resolve(".mvn"));
+        Files.createDirectories(root.resolve("examples/municipality"));
+        for (String file : List.of(".mvn/launch.sh", "examples/municipality.sh", "examples/municipality/compiler.directives")) {
+            Files.copy(Checkout.root().resolve(file), root.resolve(file));
+        }
+        ProcessBuilder shell = new ProcessBuilder("sh", root.resolve("examples/municipality.sh").toString());
+        shell.environment().put("JAVA_TOOL_OPTIONS", javaOptions);
+        return run(shell, "mkdir -p examples/municipality/target && touch examples/municipality/target/municipality.jar");
+    }
+
     /** Starts, from outside the checkout, a program that prints its class path. */
     private Launch launch(String mavenScript) throws IOException, InterruptedException {
+        String launcher = Checkout.root().resolve(".mvn/launch.sh").toString();
+        String program = "root=$1 module=program; . \"$0\"; echo \"$classpath\"";
+        return run(new ProcessBuilder("sh", "-euc", program, launcher, root.toString()), mavenScript);
+    }
+
+    private Launch run(ProcessBuilder shell, String mavenScript) throws IOException, InterruptedException {
         Path maven = directory.resolve("mvn");
         Files.writeString(maven, "#!/bin/sh\necho \"$*\" >>builds\n" + mavenScript);
         Files.setPosixFilePermissions(maven, PosixFilePermissions.fromString("rwx------"));
         Path out = directory.resolve("out");
         Path err = directory.resolve("err");
-        String launcher = Checkout.root().resolve(".mvn/launch.sh").toString();
-        ProcessBuilder shell = new ProcessBuilder(
-                        "sh",
-                        "-euc",
-                        "root=$1 module=program; . \"$0\"; echo \"$classpath\"",
-                        launcher,
-                        root.toString())
-                .directory(directory.toFile())
-                .redirectOutput(out.toFile())
-                .redirectError(err.toFile());
+        shell.directory(directory.toFile()).redirectOutput(out.toFile()).redirectError(err.toFile());
         shell.environment().put("PATH", directory + ":" + System.getenv("PATH"));
         shell.environment().put("JAVA_HOME", System.getProperty("java.home"));
         int status = shell.start().waitFor();
