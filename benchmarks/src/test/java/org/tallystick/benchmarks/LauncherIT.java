@@ -111,12 +111,15 @@ class LauncherIT {
     private Launch launchTown(String javaOptions) throws IOException, InterruptedException {
         Files.createDirectories(root.resolve(".mvn"));
         Files.createDirectories(root.resolve("examples/municipality"));
-        for (String file : List.of(".mvn/launch.sh", "examples/municipality.sh", "examples/municipality/compiler.directives")) {
+        for (String file :
+                List.of(".mvn/launch.sh", "examples/municipality.sh", "examples/municipality/compiler.directives")) {
             Files.copy(Checkout.root().resolve(file), root.resolve(file));
         }
-        ProcessBuilder shell = new ProcessBuilder("sh", root.resolve("examples/municipality.sh").toString());
+        ProcessBuilder shell = new ProcessBuilder(
+                "sh", root.resolve("examples/municipality.sh").toString());
         shell.environment().put("JAVA_TOOL_OPTIONS", javaOptions);
-        return run(shell, "mkdir -p examples/municipality/target && touch examples/municipality/target/municipality.jar");
+        return run(
+                shell, "mkdir -p examples/municipality/target && touch examples/municipality/target/municipality.jar");
     }
 
     /** Starts, from outside the checkout, a program that prints its class path. */
