@@ -1,5 +1,8 @@
 package org.tallystick.spring;
 
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.flywaydb.core.api.callback.Callback;
@@ -81,23 +84,37 @@ final class MigrationHooks {
     static class ForFlyway {
         @Bean
         Callback ledgerTablesCallback(LedgerTables tables) {
-            return new AroundMigrate(tables);
+            return new AroundMigrate(tables).as(Callback.class);
         }
     }
 
-    private record AroundMigrate(LedgerTables tables) implements Callback {
-        @Override
-        public boolean supports(Event event, Context context) {
-            return event == Event.BEFORE_MIGRATE || event == Event.AFTER_MIGRATE;
+    /**
+     * Flyway's callback. It is bound by the names of its methods: the Flyway of Spring Boot 4 declares them with a type variable for
+     * the event, so no compiled class fits both versions.
+     */
+    record AroundMigrate(LedgerTables tables) implements InvocationHandler {
+        <T> T as(Class<T> callbackType) {
+            return callbackType.cast(
+                    Proxy.newProxyInstance(callbackType.getClassLoader(), new Class<?>[] {callbackType}, this));
         }
 
         @Override
-        public boolean canHandleInTransaction(Event event, Context context) {
-            return true;
+        public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+            return switch (method.getName()) {
+                case "supports" -> arguments[0] == Event.BEFORE_MIGRATE || arguments[0] == Event.AFTER_MIGRATE;
+                case "canHandleInTransaction" -> true;
+                case "handle" -> {
+                    handle((Event) arguments[0], (Context) arguments[1]);
+                    yield null;
+                }
+                case "getCallbackName", "toString" -> "tallystick";
+                case "equals" -> proxy == arguments[0];
+                case "hashCode" -> System.identityHashCode(proxy);
+                default -> InvocationHandler.invokeDefault(proxy, method, arguments);
+            };
         }
 
-        @Override
-        public void handle(Event event, Context context) {
+        private void handle(Event event, Context context) {
             var configuration = context.getConfiguration();
             Optional<String> schema = Optional.ofNullable(configuration.getDefaultSchema())
                     .or(() -> Stream.of(configuration.getSchemas()).findFirst());
@@ -108,11 +125,6 @@ final class MigrationHooks {
             } else {
                 tables.afterMigrations(migrations);
             }
-        }
-
-        @Override
-        public String getCallbackName() {
-            return "tallystick";
         }
     }
 }
