@@ -9,6 +9,7 @@ import { builtInSchema } from './vectors.mjs';
 Object.defineProperty(globalThis, 'navigator', { value: { language: 'en' } });
 Object.defineProperty(globalThis, 'localStorage', { value: {} });
 const { cellOf, columnsOf } = await import('#gateway/js/page/columns.js');
+const { el } = await import('#gateway/js/page/elements.js');
 const { byteSize, decimalNumber, duration, lengthOfTime, quantity } = await import('#gateway/js/page/formats.js');
 const { hadNoEffect } = await import('#gateway/js/page/proofs.js');
 const { commissionOf, sharesFor } = await import('#gateway/js/page/screens/stake.js');
@@ -155,4 +156,19 @@ test('calls that name made-up assets neither flood the gateway nor spoil a scree
 
   assert.equal(await read('blocks/1'), calls);
   assert.equal(query.mock.callCount(), 24);
+});
+
+test('no field lets the browser keep what is typed, unless it asks for that', (context) => {
+  const createElement = () => {
+    const attributes = new Map();
+    const [setAttribute, getAttribute] = [attributes.set.bind(attributes), attributes.get.bind(attributes)];
+    return { setAttribute, getAttribute, classList: new Set(), replaceChildren() {} };
+  };
+  Object.assign(globalThis, { document: { createElement }, Node: class {} });
+  context.after(() => ['document', 'Node'].forEach((name) => Reflect.deleteProperty(globalThis, name)));
+
+  for (const field of [el('textarea', { name: 'complaint' }), el('select'), el('input.wide')]) {
+    assert.equal(field.getAttribute('autocomplete'), 'off');
+  }
+  assert.equal(el('input', { autocomplete: 'name' }).getAttribute('autocomplete'), 'name');
 });

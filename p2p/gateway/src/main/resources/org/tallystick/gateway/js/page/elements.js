@@ -26,6 +26,9 @@ import { t } from './texts.js';
 /** Characters that are controls or turn the direction of the text after them, except for line breaks and tabs. */
 const CONTROLS = /(?![\n\t])[\p{Cc}\p{Bidi_C}\u2028\u2029]/gu;
 
+/** Without `autocomplete="off"` a browser writes what is typed into these to its disk, where no erasure reaches it. */
+const FIELDS = ['input', 'select', 'textarea'];
+
 const MAX_UNSHORTENED_LENGTH = 16;
 const SHORT_ID_LENGTH = 8;
 
@@ -75,6 +78,9 @@ export function el(selector, first, ...children) {
   const [name, ...classes] = selector.split('.');
   const element = /** @type {ElementOf<Selector>} */ (document.createElement(name));
   element.classList.add(...classes);
+  if (FIELDS.includes(name)) {
+    element.setAttribute('autocomplete', 'off');
+  }
   if (!isAttributes(first)) {
     return fill(element, first, children);
   }
