@@ -267,6 +267,10 @@ class TownTillIT extends TownBrowser {
         assertThat(till.getAttribute("[name=pin]", "autocomplete"))
                 .as("or the browser offers to save it")
                 .isEqualTo("one-time-code");
+        assertThat(till.evalOnSelector(
+                        "[name=pin]", "pin => pin.type + ' ' + getComputedStyle(pin).webkitTextSecurity"))
+                .as("Firefox offers to save any password")
+                .isEqualTo("text disc");
         charge(till, "11");
         look(till, "At most 10 visits", "till-pin");
         charge(till, "1");

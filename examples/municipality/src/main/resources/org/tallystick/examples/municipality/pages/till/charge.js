@@ -55,9 +55,13 @@ export function chargeCard(option, { autofocus, onEnd }) {
   );
 }
 
-/** Browsers ignore `autocomplete="off"` on a password, and would offer the shop to save its customer's PIN. */
+/**
+ * Firefox would offer the shop to save its customer's PIN from any password field, and Chromium from one that is not
+ * for a one-time code. So the style sheet hides the digits where it can.
+ */
 function pinField() {
-  const secret = { type: 'password', autocomplete: 'one-time-code' };
+  const type = CSS.supports('-webkit-text-security', 'disc') ? 'text' : 'password';
+  const secret = { type, class: 'pin-entry', autocomplete: 'one-time-code' };
   return inputField(t('charge.pin'), 'pin', { ...secret, inputmode: 'numeric', pattern: '\\d{4,6}' });
 }
 
