@@ -62,7 +62,7 @@ public final class BenchTables {
             if (sql.contains(PREFIX + SqlPosition.TABLE)) {
                 prepare("access", origin); // any contract brings the projection's own tables
                 session.execute(
-                        "merge into " + PREFIX + SqlPosition.TABLE + " values (1, '', 0, '', 0, ?, false)",
+                        "merge into " + PREFIX + SqlPosition.TABLE + " values (1, '', 0, '', 0, ?, false, 0, 0)",
                         origin.skippedBlocks());
                 session.commit();
             }
