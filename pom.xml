@@ -93,7 +93,8 @@
     <bouncycastle.version>1.86</bouncycastle.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <commons-csv.version>1.14.1</commons-csv.version>
-    <h2.version>2.5.252</h2.version>
+    <!-- Not 2.5: when two of its saves overlap, a crash can leave a file that lacks tables or cannot be opened. -->
+    <h2.version>2.6.260</h2.version>
     <postgresql.version>42.7.15</postgresql.version>
     <jackson.version>3.2.4</jackson.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
