@@ -29,21 +29,22 @@ import org.tallystick.model.SafeText;
  * The H2 database in a node's directory. A class of its own, so that a host with another database can leave H2 out.
  *
  * <p>H2 saves its tables, indexes and undo logs one after the other while transactions go on (its issue 2080). So the file that a
- * crash leaves can have a part of a transaction, rows that stay locked for ever, or an index that differs from its table. Such a file
- * is copied row by row into a new one, which removes the locks and builds the indexes. The crash is counted, so that each writer
- * knows that it must write its rows again.
+ * crash leaves can have a part of a transaction, rows that stay locked for ever, or an index that differs from its table. Unless it
+ * ends with an {@link H2Checkpoint}, it is copied row by row into a new one, which removes the locks and builds the indexes. That crash
+ * is counted, so that each writer knows that it must write its rows again.
  *
  * <p>H2 leaves the same file when it closes itself after a failed write, as on a full disk. So the file is looked at whenever it is
  * opened. One that is not mended gives no connection, since its next close would hide the crash. Safe for use by several threads.
  */
-final class EmbeddedDatabase extends DataSourceView {
+final class EmbeddedDatabase extends DataSourceView implements Crashes {
     private static final Logger LOG = LoggerFactory.getLogger(SqlProjection.class);
     private static final String NAME = "lists";
     private static final String COPY = "copy";
     private static final String ENDING = ".mv.db";
     private static final String SCRIPT = "copy.sql";
+    private static final String CHECKPOINT = "checkpoint";
 
-    /** Has one byte for each crash. */
+    /** Has one byte for each crash after which the file was copied. */
     private static final String CRASHES = "crashes";
 
     /** H2's file begins with a line of text, which has this from a close until the next write. */
@@ -60,11 +61,13 @@ final class EmbeddedDatabase extends DataSourceView {
     private static final String ONLY_IF_OPEN = ";FILE_LOCK=NEVER_OPEN";
 
     private final Path directory;
+    private final H2Checkpoint checkpoint;
     private int failedCopies; // guarded by this
 
     private EmbeddedDatabase(Path directory) {
         super(sourceOf(directory.resolve(NAME), ""));
         this.directory = directory;
+        this.checkpoint = new H2Checkpoint(directory.resolve(CHECKPOINT));
     }
 
     /** Makes the subdirectory if it is missing, and mends a database that a crash has left there. */
@@ -96,10 +99,10 @@ final class EmbeddedDatabase extends DataSourceView {
     public synchronized Connection getConnection(String user, String password) throws SQLException {
         Optional<Connection> joined = join(user, password);
         if (joined.isPresent()) {
-            return joined.get();
+            return checkpoint.follow(joined.get());
         }
         mendBeforeOpening();
-        return database.getConnection(user, password);
+        return checkpoint.follow(database.getConnection(user, password));
     }
 
     /** Connects only if this process has the database open. The file must not be read then: POSIX would drop H2's lock on it. */
@@ -135,9 +138,14 @@ final class EmbeddedDatabase extends DataSourceView {
         }
     }
 
-    /** How often the database has been found as a crash left it. */
-    long crashes() {
+    @Override
+    public long count() {
         return directory.resolve(CRASHES).toFile().length();
+    }
+
+    @Override
+    public void checkpoint() {
+        checkpoint.take();
     }
 
     private static DataSource sourceOf(Path name, String settings) {
@@ -153,15 +161,17 @@ final class EmbeddedDatabase extends DataSourceView {
 
     private synchronized Void mendIfCrashed(boolean isStart) throws IOException {
         if (Files.notExists(file()) || wasClosed()) {
+            checkpoint.forget();
             removeDrafts(); // a copying may have been killed after its last step
-        } else if (wasLeftOpen()) {
+        } else if (mayBeTorn()) {
             if (!isStart) {
                 requireAnotherAttempt();
             }
             try (FileChannel crashes = FileChannel.open(
                     directory.resolve(CRASHES), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
                 crashes.lock(); // another process may be starting too
-                if (wasLeftOpen()) {
+                if (mayBeTorn()) {
+                    checkpoint.forget();
                     crashes.write(ByteBuffer.wrap(new byte[] {'\n'}));
                     crashes.force(/* metaData= */ true);
                     failedCopies++; // until it has succeeded
@@ -188,6 +198,10 @@ final class EmbeddedDatabase extends DataSourceView {
         }
     }
 
+    private boolean mayBeTorn() throws IOException {
+        return wasLeftOpen() && !checkpoint.isLastVersionOf(file());
+    }
+
     /** Whether the file is neither closed nor in use. Only a file without the mark is locked, so no opening is disturbed. */
     private boolean wasLeftOpen() throws IOException {
         try (FileChannel channel = FileChannel.open(file(), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
@@ -206,7 +220,9 @@ final class EmbeddedDatabase extends DataSourceView {
 
     /** Until its last step the old file stays, without the mark. So the next start repeats a copying that was broken off. */
     private void replaceByCopy() throws IOException {
-        LOG.info("the lists in {} were not closed; they are copied, and written again from the ledger", directory);
+        LOG.info(
+                "the lists in {} may have a part of a transaction; they are copied, and written again from the ledger",
+                directory);
         removeDrafts();
         try {
             writeScript();

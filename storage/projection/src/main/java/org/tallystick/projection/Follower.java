@@ -10,7 +10,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,12 +41,11 @@ final class Follower {
     /**
      * What a follower writes to.
      *
-     * @param crashes as {@link SqlProjection#crashes()}
      * @param creations run at the start of the first turn, and after each failure
      */
     record Target(
             DataSource source,
-            LongSupplier crashes,
+            Crashes crashes,
             String prefix,
             List<DerivedRows.Reference> derived,
             List<Callable<?>> creations,
@@ -229,7 +227,7 @@ final class Follower {
                         new ProjectionTracker(
                                 ledger,
                                 sql,
-                                target.crashes().getAsLong(), // after connecting, which may count one
+                                target.crashes().count(), // after connecting, which may count one
                                 target.derived(),
                                 mustStop,
                                 runtime::nanoTime,
@@ -264,6 +262,7 @@ final class Follower {
             if (watch.isBrokenOff()) { // a step goes on after the failure of an erasure
                 return TurnEnd.FAILED;
             }
+            target.crashes().checkpoint(); // also when idle, since the host writes too
             boolean caughtUp = status.verified().events() >= head;
             boolean isSound = caughtUp && status.problem().isEmpty();
             if (isSound) {

@@ -16,7 +16,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
@@ -62,7 +61,7 @@ public final class SqlProjection implements Projection {
     private static final int MAX_AHEAD_POLLS = 100;
 
     private final DataSource source;
-    private final LongSupplier crashes;
+    private final Crashes crashes;
     private final String prefix;
     private volatile List<DerivedRows.Reference> derived; // fixed from the start on
     private final List<Callable<?>> creations = new CopyOnWriteArrayList<>(); // of tables with derived rows
@@ -79,11 +78,7 @@ public final class SqlProjection implements Projection {
     }
 
     private SqlProjection(
-            DataSource source,
-            LongSupplier crashes,
-            String prefix,
-            List<DerivedRows.Reference> derived,
-            SharedTurns turns) {
+            DataSource source, Crashes crashes, String prefix, List<DerivedRows.Reference> derived, SharedTurns turns) {
         this.crashes = crashes;
         this.turns = turns;
         this.derived = derived;
@@ -93,14 +88,15 @@ public final class SqlProjection implements Projection {
 
     /** A projection into the host's database, whose user must be allowed to create tables. Their names begin with {@code ledger_}. */
     public static SqlProjection into(DataSource source) {
-        return new SqlProjection(source, () -> 0, DEFAULT_PREFIX, List.of(), new SharedTurns());
+        return new SqlProjection(source, Crashes.NONE, DEFAULT_PREFIX, List.of(), new SharedTurns());
     }
 
     /**
      * A projection into an H2 database in the subdirectory {@code lists} of a directory. That is made now if it is missing, and closed to
      * other users of the machine. The host reads the database through {@link #dataSource()}.
      *
-     * <p>After a crash this copies the database, which blocks for a time that grows with its size. See {@link #crashes()}.
+     * <p>After a crash that may have torn the database this copies it, which blocks for a time that grows with its size.
+     * See {@link #crashes()}.
      *
      * @throws LedgerException when the optional dependency {@code com.h2database:h2} is missing, or the subdirectory cannot be
      *     made
@@ -108,7 +104,7 @@ public final class SqlProjection implements Projection {
     public static SqlProjection embedded(Path directory) {
         requireH2();
         EmbeddedDatabase database = EmbeddedDatabase.in(directory);
-        return new SqlProjection(database, database::crashes, DEFAULT_PREFIX, List.of(), new SharedTurns());
+        return new SqlProjection(database, database, DEFAULT_PREFIX, List.of(), new SharedTurns());
     }
 
     /** Without this check the host would get a {@code NoClassDefFoundError} that names no dependency. */
@@ -267,12 +263,12 @@ public final class SqlProjection implements Projection {
     }
 
     /**
-     * How many crashes the {@linkplain #embedded embedded} database has had; 0 for any other. H2 can keep a part of a transaction that
-     * ran at such a moment. So the projection writes its tables again when this number has changed, and so should a service that keeps
+     * How many crashes may have torn the {@linkplain #embedded embedded} database; 0 for any other. H2 can keep a part of a transaction
+     * that ran while it saved. So the projection writes its tables again when this number has changed, and so should a service that keeps
      * derived tables of its own there. It also changes while the node runs, when H2 has closed itself after a failed write.
      */
     public long crashes() {
-        return crashes.getAsLong();
+        return crashes.count();
     }
 
     @Override

@@ -115,6 +115,56 @@ class EmbeddedDatabaseTest {
         return Town.node(directory).service(SqlProjection.embedded(directory)).open();
     }
 
+    /** Runs statements, takes a checkpoint, runs more, and crashes. Returns whether the file was then taken for a whole one. */
+    private boolean isWholeAfter(String beforeCheckpoint, String afterCheckpoint) throws SQLException {
+        EmbeddedDatabase database = EmbeddedDatabase.in(directory);
+        try (Connection connection = database.getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute(CREATE_NOTES);
+            connection.setAutoCommit(false);
+            statement.execute(beforeCheckpoint);
+            database.checkpoint();
+            statement.execute(afterCheckpoint + "; shutdown immediately");
+        }
+        return SqlProjection.embedded(directory).crashes() == 0;
+    }
+
+    @Test
+    void aCrashAfterACheckpointNeedsNoCopy() throws SQLException {
+        assertThat(isWholeAfter("insert into notes values (2, 'new'); commit", "select 1"))
+                .isTrue();
+
+        assertThat(sql("select id from notes where note = 'new'")).containsExactly("2");
+    }
+
+    @Test
+    void aSaveAfterACheckpointMayBeTorn() throws SQLException {
+        assertThat(isWholeAfter("select 1", "delete from notes; commit; checkpoint"))
+                .isFalse();
+    }
+
+    @Test
+    void noCheckpointHasHalfATransaction() throws SQLException {
+        assertThat(isWholeAfter("delete from notes; checkpoint", "select 1")).isFalse();
+    }
+
+    @Test
+    void aCheckpointDoesNotOutliveItsFile() throws SQLException, IOException {
+        isWholeAfter("select 1", "select 1");
+        Files.delete(directory.resolve("lists/lists.mv.db"));
+
+        SqlProjection.embedded(directory);
+
+        assertThat(directory.resolve("lists/checkpoint")).doesNotExist();
+    }
+
+    @Test
+    void aRunningProjectionTakesCheckpoints() {
+        try (Ledger ledger = open()) {
+            await().until(() -> Files.exists(directory.resolve("lists/checkpoint")));
+        }
+    }
+
     @Test
     void onlyADatabaseThatIsNeitherClosedNorInUseHasCrashed() throws SQLException {
         sql(CREATE_NOTES);

@@ -52,7 +52,7 @@ class FollowerTest {
         };
         follower = new Follower(
                 ledger,
-                new Follower.Target(InMemoryH2.of(test), () -> 0, "ledger_", List.of(), List.of(creation), turns));
+                new Follower.Target(InMemoryH2.of(test), Crashes.NONE, "ledger_", List.of(), List.of(creation), turns));
         follower.wake();
     }
 
