@@ -9,11 +9,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.tallystick.contract.Call;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Deposit;
 import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.Deposit.DepositTerms;
+import org.tallystick.contract.Query;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.StateValue;
@@ -32,6 +34,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
+import org.tallystick.model.MaxItems;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.TransactionSignature;
@@ -63,6 +66,18 @@ public final class AttachmentsContract extends AttachmentRecords {
     private static final int MAX_COUNTED_ORDERS = 100;
     private static final long SECONDS_PER_DAY = 86_400;
 
+    /**
+     * The depositor gives up deposits, as after a revert. No call can name them afterwards, so their holders erase them at once and
+     * have the room again. A deposit that a call has named already stays as it is.
+     */
+    public record WithdrawDeposits(@MaxItems(16) List<Deposit> deposits) implements Call<Void> {}
+
+    /** The withdrawals after a number, in their order. Those of lapsed deposits may be missing. */
+    public record WithdrawalsAfter(long number) implements Query<List<Withdrawal>> {}
+
+    /** A withdrawn deposit. Numbers count from 1. */
+    public record Withdrawal(long number, Hash commitment, Instant validUntil) {}
+
     /** The key of an organisation that has a class. */
     private record Responsible(@MaxBytes(64) String organisation) {}
 
@@ -83,6 +98,8 @@ public final class AttachmentsContract extends AttachmentRecords {
     private final StateMap<Long, ErasureOrder> givenOrders = lookup("orders", Long.class, ErasureOrder.class);
     private final StateMap<Long, Long> turns = lookup("turns", Long.class, Long.class);
     private final StateMap<PendingOrder, Boolean> pending = table("pendingOrders", PendingOrder.class, Boolean.class);
+    private final StateMap<Long, Withdrawal> withdrawals = table("withdrawals", Long.class, Withdrawal.class);
+    private final StateMap<Hash, Boolean> withdrawnCommitments = lookup("withdrawn", Hash.class, Boolean.class);
 
     /** Has no settings. */
     public AttachmentsContract() {
@@ -97,6 +114,7 @@ public final class AttachmentsContract extends AttachmentRecords {
         act(CheckIn.class, holders()::checkIn);
         act(Confirm.class, orders()::confirm);
         act(AnchorLog.class, this::anchorLog);
+        act(WithdrawDeposits.class, this::withdraw);
         query(EntryOf.class, (of, state) -> entries().find(state, of.commitment()));
         query(EntriesFrom.class, this::entriesFrom);
         query(EntriesAbout.class, this::entriesAbout);
@@ -107,6 +125,7 @@ public final class AttachmentsContract extends AttachmentRecords {
         query(LogRootOf.class, (of, state) -> logRoots.get(state, new OfNode(of.node(), of.day())));
         query(DutiesOf.class, (of, state) -> holders().duties(state, of.node()));
         query(DueFor.class, this::dueFor);
+        query(WithdrawalsAfter.class, (after, state) -> withdrawn().after(state, after.number()));
     }
 
     // The helpers are views of the tables and are made at each use. As fields they would count as what a contract
@@ -118,6 +137,10 @@ public final class AttachmentsContract extends AttachmentRecords {
 
     private RegisterEntries entries() {
         return new RegisterEntries(registrations, deadlines);
+    }
+
+    private WithdrawnDeposits withdrawn() {
+        return new WithdrawnDeposits(withdrawals, withdrawnCommitments);
     }
 
     private HolderRoll holders() {
@@ -324,7 +347,7 @@ public final class AttachmentsContract extends AttachmentRecords {
             entries().live(context, commitment); // a later call may name it again, unless it is erased
             return;
         }
-        require(!now.isAfter(terms.validUntil()), new WrongDeposit());
+        require(!now.isAfter(terms.validUntil()) && !withdrawn().contains(context, commitment), new WrongDeposit());
         ClassRules rules = holders().rules(context, terms.dataClass());
         requireCustody(call.deposit(), rules, context);
         if (terms.replaces().isPresent()) {
@@ -338,6 +361,17 @@ public final class AttachmentsContract extends AttachmentRecords {
         entries().put(context, Registration.fresh(commitment, terms, now, until));
         subjects.put(context, new OfSubject(terms.subject(), commitment), true);
         numbered.put(context, totals().countEntry(context), commitment);
+    }
+
+    /** Asks for custody as a registration does, so that made-up deposits take no state. */
+    private void withdraw(WithdrawDeposits call, CallContext context) throws ContractRevert {
+        for (Deposit deposit : call.deposits()) {
+            require(deposit.terms().depositor().equals(context.sender()), new WrongDeposit());
+            if (entries().find(context, deposit.commitment()).isEmpty()) {
+                requireCustody(deposit, holders().rules(context, deposit.terms().dataClass()), context);
+                withdrawn().add(context, deposit);
+            }
+        }
     }
 
     /** Only signatures of present holders are verified, and only valid ones count. */

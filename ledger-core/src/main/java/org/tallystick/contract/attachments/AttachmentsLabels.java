@@ -9,6 +9,7 @@ final class AttachmentsLabels {
             KeepUntil = Keep the attachment {commitment} until {until}.
             Register = Register an attachment of the kind {kind} in the retention class {className}.
             SetHold = Mark the attachment {commitment} as {frozen} for the legal case {reference}.
+            WithdrawDeposits = Withdraw deposited attachments that no call has named.
             frozen.true = frozen
             frozen.false = no longer frozen
 
@@ -60,6 +61,8 @@ final class AttachmentsLabels {
             turnHash = hash of the orders so far
             turns = orders in force
             upTo = up to turn
+            withdrawalsAfter = withdrawn deposits after a number
+            withdrawn = withdrawn deposits
             word = confirmation
             words = confirmations
             """;
@@ -72,6 +75,7 @@ final class AttachmentsLabels {
             KeepUntil = Bewaar de bijlage {commitment} tot {until}.
             Register = Registreer een bijlage van de soort {kind} in de bewaarklasse {className}.
             SetHold = Markeer de bijlage {commitment} als {frozen} voor de rechtszaak {reference}.
+            WithdrawDeposits = Trek aangeleverde bijlagen in die niet zijn geregistreerd.
             frozen.true = bevroren
             frozen.false = niet meer bevroren
 
@@ -100,6 +104,7 @@ final class AttachmentsLabels {
             deadlines = einddata
             deposit = aanlevering
             depositor = aangeleverd door
+            deposits = aanleveringen
             dueAt = gaat in op
             dueFor = organisaties met verlopen bijlagen
             dutiesOf = taken van een node
@@ -179,6 +184,10 @@ final class AttachmentsLabels {
             until = tot
             upTo = tot en met volgnummer
             validUntil = geldig tot
+            withdrawDeposits = aanleveringen intrekken
+            withdrawals = intrekkingen
+            withdrawalsAfter = ingetrokken aanleveringen na een nummer
+            withdrawn = ingetrokken aanleveringen
             word = bevestiging
             words = bevestigingen
             """;

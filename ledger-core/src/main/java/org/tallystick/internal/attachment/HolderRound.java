@@ -21,7 +21,7 @@ import org.tallystick.contract.attachments.AttachmentsContract;
  *   <li>It carries out the orders that the node knows.
  *   <li>After an absence it checks in, carries out the orders that it has missed, and renews the lease.
  *   <li>It reads new entries.
- *   <li>If the node is current, it erases lapsed deposits and tells the ledger of new files.
+ *   <li>If the node is current, it erases lapsed and withdrawn deposits and tells the ledger of new files.
  * </ol>
  */
 final class HolderRound {
@@ -93,6 +93,7 @@ final class HolderRound {
         lease.noteAbsence();
         executor.startOver();
         scanner.startOver();
+        sweeper.startOver();
         hasComparedMarks = false;
     }
 

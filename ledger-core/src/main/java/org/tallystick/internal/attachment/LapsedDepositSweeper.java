@@ -7,11 +7,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.contract.attachments.AttachmentRecords.Confirm;
 import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.contract.attachments.AttachmentsContract.Withdrawal;
 import org.tallystick.model.Hash;
 
 /**
- * Erases the deposits that no call can name any more. This node's clock says when to look, but only the time of a final block
- * decides: a wrong clock here must lose nothing. One round at a time.
+ * Erases the deposits that no call can name any more: they have lapsed, or their depositor has withdrawn them on the ledger. This
+ * node's clock says when to look, but only the time of a final block decides: a wrong clock here must lose nothing. One round at a time.
  */
 final class LapsedDepositSweeper {
 
@@ -24,6 +25,9 @@ final class LapsedDepositSweeper {
     /** The time that an operator has to notice a restore from the wrong backup. */
     private static final Duration REPRIEVE = Duration.ofHours(1);
 
+    /** Bounds a round, so that the next erasure need not wait. */
+    private static final int MAX_PAGES_OF_WITHDRAWALS = 50;
+
     /** A call that changes nothing. */
     private static final Confirm TIME_BLOCK = new Confirm(0, Hash.ZERO);
 
@@ -34,6 +38,7 @@ final class LapsedDepositSweeper {
     private final UnnamedDeposits unnamed;
     private final CallAllowance timeBlocks;
     private long reprieveEndsAt; // in nanoseconds
+    private long withdrawalsRead; // the number of the last one
     private volatile int reprieved; // the files that the last round would otherwise have erased
 
     LapsedDepositSweeper(
@@ -54,6 +59,11 @@ final class LapsedDepositSweeper {
     /** Erases nothing for an hour: the ledger may have lost the entries of some files, and a later backup may still have them. */
     void reprieve() {
         reprieveEndsAt = runtime.nanoTime() + REPRIEVE.toNanos();
+    }
+
+    /** Reads all withdrawals again, as the node's chain has been replaced. */
+    void startOver() {
+        withdrawalsRead = 0;
     }
 
     /** For any thread. */
@@ -92,9 +102,27 @@ final class LapsedDepositSweeper {
             files.erase(lapsed);
             lapsed.forEach(unnamed::remove);
         }
+        eraseWithdrawn();
         if (needsLaterBlock && timeBlocks.tryTake()) {
             return register.call(TIME_BLOCK).thenCompose(block -> runtime.delay(PAUSE_AFTER_TIME_BLOCK));
         }
         return Steps.done();
+    }
+
+    /** Needs no reprieve: a deposit that is withdrawn in this history had no entry to lose. */
+    private void eraseWithdrawn() throws IOException {
+        List<Hash> withdrawn = new ArrayList<>();
+        long last = withdrawalsRead;
+        for (int page = 0; page < MAX_PAGES_OF_WITHDRAWALS && !unnamed.all().isEmpty(); page++) {
+            List<Withdrawal> more = register.withdrawalsAfter(last);
+            if (more.isEmpty()) {
+                break;
+            }
+            more.stream().map(Withdrawal::commitment).filter(unnamed.all()::contains).forEach(withdrawn::add);
+            last = more.get(more.size() - 1).number();
+        }
+        files.erase(withdrawn);
+        withdrawn.forEach(unnamed::remove);
+        withdrawalsRead = last;
     }
 }

@@ -32,6 +32,8 @@ import org.tallystick.contract.attachments.AttachmentRecords.StoreLost;
 import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
 import org.tallystick.contract.attachments.AttachmentRecords.Totals;
 import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.contract.attachments.AttachmentsContract.Withdrawal;
+import org.tallystick.contract.attachments.AttachmentsContract.WithdrawalsAfter;
 import org.tallystick.contract.members.Directory;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.Signer;
@@ -100,6 +102,11 @@ final class RegisterClient implements HolderStore.Registry {
     /** One page of the entries, from a number. */
     List<Registration> entriesFrom(long number) {
         return link.query(new EntriesFrom(number));
+    }
+
+    /** One page of the withdrawn deposits. */
+    List<Withdrawal> withdrawalsAfter(long number) {
+        return link.query(new WithdrawalsAfter(number));
     }
 
     List<Registration> entriesAbout(AccountId subject, Optional<Hash> after) {

@@ -20,7 +20,7 @@ import org.tallystick.model.NodeId;
  *
  * <p>A sender first deposits an attachment with its holders, and then sends a call that names it by its commitment (a hash).
  * Once that call is final, the register has an entry, and {@link RegisterScanner} removes the deposit from this set. If no
- * such call comes in time, {@link LapsedDepositSweeper} erases the file.
+ * such call comes in time, or the sender withdraws the deposit, {@link LapsedDepositSweeper} erases the file.
  */
 final class UnnamedDeposits {
 

@@ -36,6 +36,9 @@ import org.tallystick.contract.attachments.AttachmentRecords.UnknownAttachment;
 import org.tallystick.contract.attachments.AttachmentRecords.UnknownClass;
 import org.tallystick.contract.attachments.AttachmentRecords.WrongDeposit;
 import org.tallystick.contract.attachments.AttachmentRecords.WrongWord;
+import org.tallystick.contract.attachments.AttachmentsContract.WithdrawDeposits;
+import org.tallystick.contract.attachments.AttachmentsContract.Withdrawal;
+import org.tallystick.contract.attachments.AttachmentsContract.WithdrawalsAfter;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.AccountId;
@@ -105,6 +108,43 @@ class RegistrationTest extends RegisterBench {
 
         DataClass unknown = new DataClass("neighbour", NOTES.name());
         assertReverts(new UnknownClass(unknown), () -> register(unknown));
+    }
+
+    @Test
+    void onlyItsDepositorWithdrawsADepositAndNoCallNamesItAfterwards() throws ContractRevert {
+        Deposit named = heldDeposit(terms(BILLS));
+        Deposit unnamed = heldDeposit(terms(NOTES));
+        register(named);
+        assertReverts(new WrongDeposit(), officer, new WithdrawDeposits(List.of(unnamed)));
+        assertReverts(new NoCustody(), parent, new WithdrawDeposits(List.of(deposit(terms(NOTES), "town"))));
+
+        bench.call(parent, new WithdrawDeposits(List.of(named, unnamed, unnamed)));
+
+        assertThat(bench.query(new WithdrawalsAfter(0)))
+                .extracting(Withdrawal::commitment)
+                .containsExactly(unnamed.commitment());
+        assertReverts(new WrongDeposit(), () -> register(unnamed));
+    }
+
+    @Test
+    void aWithdrawalLeavesTheStateOnlyWhenItsDepositHasLapsed() throws ContractRevert {
+        Deposit first = withdrawNewDeposit();
+        bench.advance(AttachmentsContract.DEPOSIT_TIME.dividedBy(2));
+        withdrawNewDeposit();
+        assertReverts(new WrongDeposit(), () -> register(first));
+
+        bench.advance(AttachmentsContract.DEPOSIT_TIME.multipliedBy(2));
+        withdrawNewDeposit();
+
+        assertThat(bench.query(new WithdrawalsAfter(0))).extracting(Withdrawal::number).containsExactly(3L);
+        assertReverts(new WrongDeposit(), () -> register(first));
+    }
+
+    private Deposit withdrawNewDeposit() throws ContractRevert {
+        Instant end = bench.now().plus(AttachmentsContract.DEPOSIT_TIME);
+        Deposit deposit = heldDeposit(new DepositTerms(KIND, NOTES, parent, parent, Optional.empty(), end));
+        bench.call(parent, new WithdrawDeposits(List.of(deposit)));
+        return deposit;
     }
 
     @Test

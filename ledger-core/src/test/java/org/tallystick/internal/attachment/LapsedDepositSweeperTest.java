@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.contract.Deposit.DepositTerms;
 import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.contract.attachments.AttachmentsContract.Withdrawal;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.testkit.store.InMemoryAttachments;
@@ -66,6 +67,20 @@ class LapsedDepositSweeperTest {
 
         assertThat(unnamed.all()).containsExactly(deposit);
         assertThat(link.calls).isEmpty();
+    }
+
+    @Test
+    void aWithdrawnDepositIsErasedAtOnce() throws IOException {
+        link.withdrawals.add(new Withdrawal(1, Hash.ZERO, NOW));
+        sweep(NOW, NOW);
+        assertThat(files.find(deposit)).isPresent();
+
+        link.withdrawals.add(new Withdrawal(2, Hash.ZERO, NOW));
+        link.withdrawals.add(new Withdrawal(3, deposit, NOW));
+        sweep(NOW, NOW);
+
+        assertThat(files.find(deposit)).isEmpty();
+        assertThat(unnamed.all()).isEmpty();
     }
 
     @Test

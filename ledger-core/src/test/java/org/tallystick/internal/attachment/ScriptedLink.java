@@ -32,6 +32,8 @@ import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
 import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
 import org.tallystick.contract.attachments.AttachmentRecords.Totals;
+import org.tallystick.contract.attachments.AttachmentsContract.Withdrawal;
+import org.tallystick.contract.attachments.AttachmentsContract.WithdrawalsAfter;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
@@ -61,6 +63,7 @@ final class ScriptedLink implements AttachmentLink {
 
     Optional<Projection.Erased> projection = Optional.empty();
     final Map<Hash, Registration> entries = new HashMap<>();
+    final List<Withdrawal> withdrawals = new ArrayList<>();
     final List<Custodian> holders = new ArrayList<>(List.of(TOWN, ARCHIVE));
     Instant clock = NOW;
     Instant blockTime = NOW;
@@ -130,6 +133,8 @@ final class ScriptedLink implements AttachmentLink {
             return (R) Optional.ofNullable(entries.get(wanted.commitment()));
         } else if (query instanceof EntriesFrom from) {
             return (R) entries.values().stream().skip(from.number()).toList();
+        } else if (query instanceof WithdrawalsAfter after) {
+            return (R) withdrawals.stream().skip(after.number()).limit(1).toList();
         } else if (query instanceof DueFor) {
             return (R) List.of();
         }

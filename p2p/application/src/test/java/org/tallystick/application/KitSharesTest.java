@@ -47,7 +47,9 @@ class KitSharesTest {
     private static final int SEATS_OF_GUESTS_AT_AN_ADDRESS = 12;
     private static final int CONNECTIONS_FOR_LISTS = 4;
 
-    /** Until it holds an eighth of what is free of the 160 places of guests. */
+    private static final int FAILED_FILINGS_OF_A_KEY = 20;
+
+    /** If the holder is slow to erase: until it holds an eighth of what is free of the 160 places of guests. */
     private static final int UNNAMED_DEPOSITS_OF_A_GUEST = 18;
 
     record Linger() implements Operation.Read<String> {}
@@ -232,7 +234,8 @@ class KitSharesTest {
         assertThat(fixture.stranger(0).call(new FileSlip()))
                 .as("after %d reverts", reverts)
                 .isTrue();
-        assertThat(reverts).isEqualTo(UNNAMED_DEPOSITS_OF_A_GUEST);
+        assertThat(reverts).isBetween(UNNAMED_DEPOSITS_OF_A_GUEST, FAILED_FILINGS_OF_A_KEY);
+        KitFixture.await("the holder to have all its room again", () -> fixture.ledger(0).attachments().usage().unnamed() == 0);
     }
 
     @Test

@@ -1,7 +1,11 @@
 package org.tallystick.application.internal;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -11,9 +15,9 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /**
- * Divides the service's room for deposits that no final call names. The deposit of a filing that reverts stays there for an hour, and a
- * caller can have filings revert at will. So a caller gets a part of what is still free, and later callers find room. Safe for use by
- * several threads.
+ * Divides the service's room for deposits that no final call names. A caller gets a part of what is still free, so later callers find
+ * room. The deposit of a failed filing counts until it is erased, which {@link Transactions} asks for at once. After that it counts
+ * only against its own key, for an hour, since a caller can have filings revert at will. Safe for use by several threads.
  */
 final class FilingShares {
     /** More than the workers of one key, so that only failed filings use it up. */
@@ -36,6 +40,12 @@ final class FilingShares {
 
     private static final int PARTS_FOR_A_PERSON = 2;
 
+    /** For how long the failures of a key count, from its first. */
+    static final Duration FAILURE_TIME = Duration.ofHours(1);
+
+    /** Beyond this many keys with failures, the first is forgotten. */
+    private static final int MAX_FAILING_KEYS = 50_000;
+
     /** The attachment of a version, with the bytes of its file. */
     record FiledSheet(Attachment<?> sheet, long bytes) {}
 
@@ -53,14 +63,23 @@ final class FilingShares {
 
     private record FilingCharge(FilingPayer payer, FiledSheet filed) {}
 
+    private record KeyFailures(Instant until, int count, long bytes) {
+        KeyFailures plus(KeyFailures later) {
+            return new KeyFailures(until, count + later.count, bytes + later.bytes);
+        }
+    }
+
     private final Predicate<Hash> isUnnamed;
+    private final Supplier<Instant> clock;
 
     // Guarded by this.
     private final List<FilingCharge> underWay = new ArrayList<>();
     private final List<FilingCharge> failed = new ArrayList<>();
+    private final Map<FilingPayer, KeyFailures> failures = new LinkedHashMap<>();
 
     /** @param isUnnamed whether this node still has a deposit that no final call names */
-    FilingShares(Predicate<Hash> isUnnamed) {
+    FilingShares(Predicate<Hash> isUnnamed, Supplier<Instant> clock) {
+        this.clock = clock;
         this.isUnnamed = isUnnamed;
     }
 
@@ -92,10 +111,15 @@ final class FilingShares {
         all.addAll(failed);
         boolean hasRoom =
                 payer instanceof StaffPayer ? hasRoomForStaff(payer, all) : hasRoomForKey(payer, bytesOf(charges), all);
-        if (!hasRoom) {
+        if (!hasRoom || hasFailedTooOften(payer)) {
             throw new LedgerBusyException("too many filings are under way, or have failed within an hour");
         }
         underWay.addAll(charges);
+    }
+
+    private boolean hasFailedTooOften(FilingPayer payer) {
+        KeyFailures own = failures.computeIfPresent(keyOf(payer), (key, known) -> clock.get().isBefore(known.until()) ? known : null);
+        return own != null && (own.count() >= MAX_OF_A_KEY || own.bytes() >= MAX_BYTES_OF_A_KEY);
     }
 
     /** Only the holder's own limit stops a person who holds nothing. */
@@ -153,6 +177,18 @@ final class FilingShares {
     private synchronized void end(List<FilingCharge> ended, List<FilingCharge> left) {
         underWay.removeAll(ended);
         failed.addAll(left);
+        left.stream()
+                .filter(charge -> !(charge.payer() instanceof StaffPayer))
+                .filter(charge -> charge.filed().sheet().draft().isEmpty())
+                .forEach(this::countFailure);
+    }
+
+    private void countFailure(FilingCharge charge) {
+        KeyFailures one = new KeyFailures(clock.get().plus(FAILURE_TIME), 1, charge.filed().bytes());
+        failures.merge(keyOf(charge.payer()), one, KeyFailures::plus);
+        if (failures.size() > MAX_FAILING_KEYS) {
+            failures.remove(failures.keySet().iterator().next());
+        }
     }
 
     private boolean takesRoom(Attachment<?> sheet) {

@@ -57,7 +57,7 @@ final class RunningKit implements Kit {
             orders.put(organisation, new OrderStore(this, organisation));
         }
         FilingShares shares =
-                new FilingShares(commitment -> link.ledger().attachments().isUnnamed(commitment));
+                new FilingShares(commitment -> link.ledger().attachments().isUnnamed(commitment), link::now);
         this.filing = new Filing(dossiersOf(link.organisation()), shares);
         catalogue.add(Kind.of(StaffName.class).listed().searchedBy(staff -> List.of(staff.name())));
         catalogue.add(Kind.of(FiledOrder.class).listed());

@@ -13,7 +13,10 @@ import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.RevertedException;
 import org.tallystick.api.SubmitException;
 import org.tallystick.api.SubmitResult;
+import org.tallystick.application.DossierContract.FileVersion;
 import org.tallystick.contract.Call;
+import org.tallystick.contract.Deposit;
+import org.tallystick.contract.attachments.AttachmentsContract.WithdrawDeposits;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.model.Receipt;
 
@@ -105,7 +108,35 @@ final class Transactions {
         return Math.max(receipt.resourcesUsed(), OVERHEAD_BYTES + calls + events);
     }
 
+    /**
+     * The deposits of a failed transaction would take the service's room at each holder for an hour, so they are withdrawn. After a
+     * revert the caller waits for that, which keeps it from failing faster. After another failure the ledger may be standing still.
+     */
     private CompletableFuture<List<Object>> begin(List<? extends Call<?>> calls) {
+        return submit(calls).exceptionallyCompose(fault -> {
+            CompletableFuture<?> withdrawn = withdrawDeposits(calls);
+            return fault.getCause() instanceof RevertedException
+                    ? withdrawn.thenCompose(unused -> CompletableFuture.failedFuture(fault))
+                    : CompletableFuture.failedFuture(fault);
+        });
+    }
+
+    /** Never fails: what is not withdrawn lapses. */
+    private CompletableFuture<?> withdrawDeposits(List<? extends Call<?>> calls) {
+        List<Deposit> deposits = calls.stream()
+                .filter(FileVersion.class::isInstance)
+                .map(call -> ((FileVersion) call).shelved().sheet())
+                .filter(sheet -> sheet.draft().isEmpty())
+                .map(sheet -> sheet.deposit())
+                .toList();
+        return CompletableFuture.completedFuture(deposits)
+                .thenCompose(left -> left.isEmpty()
+                        ? CompletableFuture.completedFuture(List.of())
+                        : submit(List.of(new WithdrawDeposits(left))))
+                .exceptionally(fault -> List.of());
+    }
+
+    private CompletableFuture<List<Object>> submit(List<? extends Call<?>> calls) {
         return link.client().callAll(calls, VALIDITY).thenApply(result -> {
             if (result.submitted() instanceof SubmitResult.Final ended
                     && result.call() instanceof BatchContract.Batch batch) {

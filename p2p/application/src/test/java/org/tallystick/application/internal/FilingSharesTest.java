@@ -28,7 +28,8 @@ import org.tallystick.model.Hash;
 
 class FilingSharesTest {
     private boolean areDepositsKept = true;
-    private final FilingShares shares = new FilingShares(commitment -> areDepositsKept);
+    private Instant now = Instant.EPOCH;
+    private final FilingShares shares = new FilingShares(commitment -> areDepositsKept, () -> now);
 
     private static AccountId key(int number) {
         return new AccountId(Hash.ofWords(number, 0, 0, 0));
@@ -73,13 +74,27 @@ class FilingSharesTest {
     }
 
     @Test
-    void aFailedFileCountsForItsKeyUntilItsDepositIsRemoved() {
+    void aFailedFileCountsForItsKeyForAnHour() {
         fail(1, FilingShares.MAX_BYTES_OF_A_KEY, /* afterDeposit= */ true);
 
         assertThatThrownBy(() -> file(1, 0)).isInstanceOf(LedgerBusyException.class);
         assertThat(file(2, 0)).isEqualTo("filed");
         areDepositsKept = false;
+        assertThatThrownBy(() -> file(1, 0)).isInstanceOf(LedgerBusyException.class);
+        now = now.plus(FilingShares.FAILURE_TIME);
         assertThat(file(1, 0)).isEqualTo("filed");
+    }
+
+    @Test
+    void withdrawnDepositsCountOnlyForTheirOwnKeys() {
+        areDepositsKept = false;
+        List<String> origin = List.of("network", "address");
+
+        for (int caller = 0; caller < 40; caller++) {
+            assertThat(failWhileAllowed(new GuestPayer(key(caller), origin), 0)).isEqualTo(FilingShares.MAX_OF_A_KEY);
+        }
+
+        assertThat(file(new GuestPayer(key(-1), origin), 1 << 20)).isEqualTo("filed");
     }
 
     @Test
