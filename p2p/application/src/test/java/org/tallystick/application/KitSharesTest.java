@@ -19,6 +19,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -246,19 +247,23 @@ class KitSharesTest {
                 .join()
                 .get(0)
                 .bytesUsed();
-        fixture.decide(List.of(new SetQuota("town", Optional.of(new Quota(used + (256 << 10), Quota.MAX)))));
+        fixture.decide(List.of(new SetQuota("town", Optional.of(new Quota(used + (2 << 20), Quota.MAX)))));
         try {
-            List<String> reasons = new ArrayList<>();
-            while (reasons.size() < 40 && !reasons.contains("TooMuchToday")) {
-                reasons.add(catchThrowableOfType(OperationRejectedException.class, () -> hostile.call(new CallInVain()))
-                        .getMessage());
-            }
-
-            assertThat(reasons).hasSizeGreaterThan(1).endsWith("TooMuchToday");
+            assertThat(refusalsOf(() -> hostile)).hasSizeGreaterThan(1).endsWith("TooMuchToday");
+            assertThat(refusalsOf(() -> fixture.stranger(0))).as("new keys").endsWith("TooMuchToday");
             assertThat(hostile.call(new FileSlip())).as("another operation").isTrue();
         } finally {
             fixture.decide(List.of(new SetQuota("town", Optional.empty())));
         }
+    }
+
+    private static List<String> refusalsOf(Supplier<ApplicationClient> caller) {
+        List<String> reasons = new ArrayList<>();
+        while (reasons.size() < 40 && !reasons.contains("TooMuchToday")) {
+            reasons.add(catchThrowableOfType(OperationRejectedException.class, () -> caller.get().call(new CallInVain()))
+                    .getMessage());
+        }
+        return reasons;
     }
 
     @Test

@@ -42,13 +42,13 @@ final class Filing {
     /**
      * For whom something is filed: staff, another caller, or the service itself. The request of an enrolled key is entered.
      *
-     * @param payer asked only for a filing; empty for the service itself
+     * @param payer empty for the service itself
      */
     record Filer(
             Transactions transactions,
             Optional<IntentId> entered,
             Optional<AccountId> outsider,
-            Optional<Supplier<FilingPayer>> payer) {}
+            Optional<FilingPayer> payer) {}
 
     /** An edit that has been checked against its kind and its dossier. */
     private record Checked(Edit<?> edit, Shelf shelf, Sheet sheet, Map<String, String> uniqueTerms) {}
@@ -139,7 +139,7 @@ final class Filing {
             }
         };
         List<Integer> numbers = filer.payer()
-                .map(payer -> shares.within(payer.get(), depositsOf(calls, checked), filing))
+                .map(payer -> shares.within(payer, depositsOf(calls, checked), filing))
                 .orElseGet(filing);
         for (int i = 0; i < calls.size(); i++) {
             Hash commitment = calls.get(i).shelved().sheet().commitment();

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.tallystick.api.LedgerBusyException;
@@ -246,7 +247,9 @@ final class OperationDispatcher {
      * a mark only beside an effect.
      */
     private Bytes carryOut(Registered operation, Object asked, Caller caller, Signed<Intent> signed, boolean isKnown) {
-        OperationUser user = new OperationUser(caller.caller(), operation.name());
+        FilingPayer payer = payerOf(caller);
+        List<String> guestsOrigin = payer instanceof GuestPayer guest ? guest.origin() : List.of();
+        OperationUser user = new OperationUser(caller.caller(), guestsOrigin, operation.name());
         Operation.require(caller.isStaff() || sending.hasRoom(user, kit.now()), "TooMuchToday");
         IntentId id = new IntentId(caller.caller(), signed.statement().number());
         Set<Hash> seen = new LinkedHashSet<>();
@@ -258,11 +261,11 @@ final class OperationDispatcher {
         };
         Supplier<Call<?>> mark =
                 () -> caller.withPresentEnrolment().isEnrolled() ? entry.get() : markOf(id, signed.statement());
-        Transactions transactions =
-                new Transactions(kit.link(), Optional.of(mark), bytes -> sending.charge(user, bytes));
+        LongConsumer charged = caller.isStaff() ? bytes -> {} : bytes -> sending.charge(user, bytes);
+        Transactions transactions = new Transactions(kit.link(), Optional.of(mark), charged);
         Optional<AccountId> outsider = caller.isStaff() ? Optional.empty() : Optional.of(caller.caller());
         Filer filer = new Filer(
-                transactions, caller.person().map(person -> id), outsider, Optional.of(() -> payerOf(caller)));
+                transactions, caller.person().map(person -> id), outsider, Optional.of(payer));
         Request request = new SignedRequest(kit, caller, filer);
         Bytes answer = enteringRefusal(
                         operation,

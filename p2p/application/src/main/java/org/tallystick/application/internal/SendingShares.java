@@ -3,32 +3,49 @@ package org.tallystick.application.internal;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import org.tallystick.model.AccountId;
 
 /**
- * Bounds what a key that is not staff has the service spend of its organisation's quota in a day, whether the transactions succeed or
- * revert. Each operation counts apart, so a thief who has a key cannot use up the operation that stops it. Safe for use by several
- * threads.
+ * Bounds what callers who are not staff have the service spend of its organisation's quota in a day, whether the transactions succeed
+ * or revert: for each key, for each origin of guests, for all guests, and for all known keys. Each bound is a part of what the ledger
+ * says is left, so a restart, which forgets the counts, gives only parts of the rest. Keys and origins count for each operation apart,
+ * so a thief who has a key cannot use up the operation that stops it. Safe for use by several threads.
  */
 final class SendingShares {
-    /** Every key gets this much, some twenty small transactions. */
+    /** A key or origin that has used less, some twenty small transactions, goes on longest. */
     static final long MIN_BYTES = 64 << 10;
 
-    /** Beyond that it gets one of this many parts of what the quota has left. */
+    /** Beyond that a key gets one of this many parts of what the quota has left, and an origin one of the next. */
     static final int PARTS = 64;
 
-    /** Beyond this many, the one that was idle longest is forgotten. */
+    private static final int PARTS_FOR_AN_ORIGIN = 16;
+
+    /** Beyond this many keys and origins, the one that was idle longest is forgotten. */
     private static final int MAX_SENDERS = 50_000;
 
-    /** A key at one operation. */
-    record OperationUser(AccountId key, String operation) {}
+    /**
+     * A key at one operation.
+     *
+     * @param origin of a guest, whose key costs nothing to make; empty for a key that the organisation knows
+     */
+    record OperationUser(AccountId key, List<String> origin, String operation) {
+        boolean isGuest() {
+            return !origin.isEmpty();
+        }
+    }
+
+    /** A key, or one name of an origin, at one operation. */
+    private record CountedSender(Object keyOrName, String operation) {}
 
     private final LongSupplier bytesLeft;
 
     // Guarded by this.
-    private final Map<OperationUser, Long> used = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
+    private final Map<CountedSender, Long> used = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
+    private long usedByGuests;
+    private long usedByKnown;
     private Instant day = Instant.MIN;
 
     /** @param bytesLeft what the service may still be charged; may block */
@@ -37,22 +54,55 @@ final class SendingShares {
     }
 
     boolean hasRoom(OperationUser user, Instant now) {
-        long bytes = usedBy(user, now);
-        return bytes < MIN_BYTES || bytes < bytesLeft.getAsLong() / PARTS;
+        long left = bytesLeft.getAsLong();
+        synchronized (this) {
+            beginDay(now.truncatedTo(ChronoUnit.DAYS));
+            long ofKey = usedBy(user.key(), user);
+            if (ofKey >= Math.max(MIN_BYTES, left / PARTS)) {
+                return false;
+            }
+            return user.isGuest() ? hasRoomForGuest(user, left) : hasRoomForKnown(ofKey, left);
+        }
     }
 
-    private synchronized long usedBy(OperationUser user, Instant now) {
-        Instant today = now.truncatedTo(ChronoUnit.DAYS);
+    /** Guests together get a third of the quota, and those of modest origins go on until half is used. */
+    private boolean hasRoomForGuest(OperationUser guest, long left) {
+        double ofOrigin = guest.origin().stream()
+                .mapToLong(name -> usedBy(name, guest))
+                .average()
+                .orElseThrow();
+        return ofOrigin < MIN_BYTES
+                ? usedByGuests <= left
+                : ofOrigin * PARTS_FOR_AN_ORIGIN < left && usedByGuests <= left / 2;
+    }
+
+    /** Known keys together get half of what others have left, and modest ones go on until three quarters are used. */
+    private boolean hasRoomForKnown(long ofKey, long left) {
+        return ofKey < MIN_BYTES ? usedByKnown / 3 <= left : usedByKnown <= left;
+    }
+
+    private long usedBy(Object keyOrName, OperationUser user) {
+        return used.getOrDefault(new CountedSender(keyOrName, user.operation()), 0L);
+    }
+
+    private void beginDay(Instant today) {
         if (today.isAfter(day)) {
             day = today;
             used.clear();
+            usedByGuests = 0;
+            usedByKnown = 0;
         }
-        return used.getOrDefault(user, 0L);
     }
 
     synchronized void charge(OperationUser user, long bytes) {
-        used.merge(user, bytes, Long::sum);
-        if (used.size() > MAX_SENDERS) {
+        if (user.isGuest()) {
+            usedByGuests += bytes;
+        } else {
+            usedByKnown += bytes;
+        }
+        used.merge(new CountedSender(user.key(), user.operation()), bytes, Long::sum);
+        user.origin().forEach(name -> used.merge(new CountedSender(name, user.operation()), bytes, Long::sum));
+        while (used.size() > MAX_SENDERS) {
             used.remove(used.keySet().iterator().next());
         }
     }

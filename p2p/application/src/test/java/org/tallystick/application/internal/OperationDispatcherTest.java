@@ -37,6 +37,7 @@ import org.tallystick.contract.Signed;
 import org.tallystick.contract.approvals.ApprovalsContract.PersonOf;
 import org.tallystick.contract.governance.GovernanceContract.Withdraw;
 import org.tallystick.contract.members.MembersContract.OrganisationOf;
+import org.tallystick.contract.members.QuotaRecords.QuotaOf;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.gateway.WebApplication.SignedInCaller;
 import org.tallystick.model.AccountId;
@@ -104,7 +105,7 @@ class OperationDispatcherTest {
                         "queryHere",
                                 given -> given[0] instanceof PersonOf key && enrolled.contains(key.account())
                                         ? Optional.of(Hash.ZERO)
-                                        : Optional.of("town")
+                                        : given[0] instanceof QuotaOf ? List.of() : Optional.of("town")
                                                 .filter(town -> given[0] instanceof OrganisationOf asked
                                                         && !List.of(GUEST, FORMER_OFFICER)
                                                                 .contains(asked.account()))));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.internal.SendingShares.OperationUser;
 import org.tallystick.model.AccountId;
@@ -11,10 +12,59 @@ import org.tallystick.model.Hash;
 
 class SendingSharesTest {
     private static final long SHARE = 1 << 20;
+    private static final long QUOTA = SendingShares.PARTS * SHARE;
     private static final Instant NOW = Instant.EPOCH;
-    private static final OperationUser SUPPLIER = new OperationUser(new AccountId(Hash.ZERO), "Prepare");
+    private static final OperationUser SUPPLIER = new OperationUser(new AccountId(Hash.ZERO), List.of(), "Prepare");
 
-    private final SendingShares shares = new SendingShares(() -> SendingShares.PARTS * SHARE);
+    private long left = QUOTA;
+    private int keys;
+    private final SendingShares shares = new SendingShares(() -> left);
+
+    private OperationUser newKey(String... origin) {
+        return new OperationUser(new AccountId(Hash.ofWords(++keys, 0, 0, 0)), List.of(origin), "Prepare");
+    }
+
+    private void spendAll(OperationUser user) {
+        while (left > 0 && shares.hasRoom(user, NOW)) {
+            shares.charge(user, SendingShares.MIN_BYTES);
+            left -= SendingShares.MIN_BYTES;
+        }
+    }
+
+    @Test
+    void newKeysOfOneAddressLeaveRoomForItsNeighbours() {
+        for (int key = 0; key < 1_000; key++) {
+            spendAll(newKey("network", "hostile"));
+        }
+
+        assertThat(left).isGreaterThan(QUOTA * 9 / 10);
+        assertThat(shares.hasRoom(newKey("network", "honest"), NOW)).isTrue();
+    }
+
+    @Test
+    void guestsFromEverywhereLeaveHalfOfTheQuota() {
+        for (int address = 0; address < 2_000; address++) {
+            spendAll(newKey("address " + address));
+            if (address == 100) {
+                assertThat(shares.hasRoom(newKey("honest"), NOW)).isTrue();
+            }
+        }
+
+        assertThat(left).isGreaterThanOrEqualTo(QUOTA / 2 - SendingShares.MIN_BYTES);
+        assertThat(shares.hasRoom(SUPPLIER, NOW)).isTrue();
+    }
+
+    @Test
+    void knownKeysLeaveAQuarterOfTheQuota() {
+        for (int key = 0; key < 2_000; key++) {
+            spendAll(newKey());
+            if (key == 200) {
+                assertThat(shares.hasRoom(SUPPLIER, NOW)).isTrue();
+            }
+        }
+
+        assertThat(left).isGreaterThanOrEqualTo(QUOTA / 4 - SendingShares.MIN_BYTES);
+    }
 
     @Test
     void aKeyGetsItsPartOfWhatIsLeftAndTheNextDayAnother() {
