@@ -1,3 +1,4 @@
+import '../../../../../p2p/application/src/test/js/browser.mjs';
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import {
@@ -5,6 +6,7 @@ import {
   chartRows,
 } from '../../main/resources/org/tallystick/examples/municipality/pages/results/chart-rows.js';
 import { standingOf } from '../../main/resources/org/tallystick/examples/municipality/pages/results/standing.js';
+import { t } from '../../main/resources/org/tallystick/examples/municipality/pages/results/texts.js';
 
 const PLANS = { question: 'Which?', answers: ['pool', 'trees', 'bench', 'swing'], min: 1, max: 2 };
 
@@ -39,4 +41,9 @@ test('a poll whose election is fixed is open only from its first moment', async 
     [await standing('KEYED'), await standing('CLOSED'), await standing('VOID')],
     ['PREPARING', 'COUNTING', 'VOID'],
   );
+});
+
+test('a poll that opens before the year 1 does not keep the list of all polls from being shown', () => {
+  const period = t('list.period', { opens: '-9223372036854775808', closes: '2027-03-05T12:00:00.000Z' });
+  assert.equal(period, 'From -9223372036854775808 ms to 5 March 2027');
 });

@@ -29,6 +29,11 @@ test('what could mean another amount is refused', () => {
   }
 });
 
+test('a time that has no date is shown as the ledger has it, and stops no screen', () => {
+  assert.equal(formatSecond('9223372036854775807'), '9223372036854775807 ms');
+  assert.equal(formatDay(0), '1 January 1970');
+});
+
 test('money is written without loss, in either language', () => {
   assert.equal(formatMoney(-125005), '-€1,250.05');
   assert.equal(formatDecimal('9007199254740993'), '90071992547409.93');

@@ -16,6 +16,9 @@ const ISO_LOCALE = 'sv-SE';
 /** A date without a time, which is the same day in every zone. */
 const CALENDAR_DATE = /^\d{4}-\d\d(-\d\d)?$/;
 
+/** How the ledger writes a time outside the years 1 to 9999: as Unix milliseconds. A call can hold any such time. */
+const TIME_WITHOUT_DATE = /^-?\d+$/;
+
 /** Money as people type it. It has no sign between thousands, since 1.250 means two things. */
 export const MONEY_PATTERN = '(\\d{1,12})(?:[.,](\\d{1,2}))?';
 
@@ -29,6 +32,9 @@ const dateFormats = new Map();
  */
 function dateFormatter(locale, style) {
   return (time) => {
+    if (typeof time === 'string' && TIME_WITHOUT_DATE.test(time)) {
+      return `${time} ms`;
+    }
     const options = { ...style, timeZone: CALENDAR_DATE.test(String(time)) ? 'UTC' : settings.timeZone };
     const key = JSON.stringify([locale, options]);
     const format = dateFormats.get(key) ?? new Intl.DateTimeFormat(locale, options);
