@@ -118,7 +118,10 @@ final class LapsedDepositSweeper {
             if (more.isEmpty()) {
                 break;
             }
-            more.stream().map(Withdrawal::commitment).filter(unnamed.all()::contains).forEach(withdrawn::add);
+            more.stream()
+                    .map(Withdrawal::commitment)
+                    .filter(unnamed.all()::contains)
+                    .forEach(withdrawn::add);
             last = more.get(more.size() - 1).number();
         }
         files.erase(withdrawn);

@@ -136,7 +136,9 @@ class RegistrationTest extends RegisterBench {
         bench.advance(AttachmentsContract.DEPOSIT_TIME.multipliedBy(2));
         withdrawNewDeposit();
 
-        assertThat(bench.query(new WithdrawalsAfter(0))).extracting(Withdrawal::number).containsExactly(3L);
+        assertThat(bench.query(new WithdrawalsAfter(0)))
+                .extracting(Withdrawal::number)
+                .containsExactly(3L);
         assertReverts(new WrongDeposit(), () -> register(first));
     }
 

@@ -236,7 +236,9 @@ class KitSharesTest {
                 .as("after %d reverts", reverts)
                 .isTrue();
         assertThat(reverts).isBetween(UNNAMED_DEPOSITS_OF_A_GUEST, FAILED_FILINGS_OF_A_KEY);
-        KitFixture.await("the holder to have all its room again", () -> fixture.ledger(0).attachments().usage().unnamed() == 0);
+        KitFixture.await(
+                "the holder to have all its room again",
+                () -> fixture.ledger(0).attachments().usage().unnamed() == 0);
     }
 
     @Test
@@ -260,7 +262,8 @@ class KitSharesTest {
     private static List<String> refusalsOf(Supplier<ApplicationClient> caller) {
         List<String> reasons = new ArrayList<>();
         while (reasons.size() < 40 && !reasons.contains("TooMuchToday")) {
-            reasons.add(catchThrowableOfType(OperationRejectedException.class, () -> caller.get().call(new CallInVain()))
+            reasons.add(catchThrowableOfType(
+                            OperationRejectedException.class, () -> caller.get().call(new CallInVain()))
                     .getMessage());
         }
         return reasons;

@@ -118,7 +118,8 @@ final class FilingShares {
     }
 
     private boolean hasFailedTooOften(FilingPayer payer) {
-        KeyFailures own = failures.computeIfPresent(keyOf(payer), (key, known) -> clock.get().isBefore(known.until()) ? known : null);
+        KeyFailures own = failures.computeIfPresent(
+                keyOf(payer), (key, known) -> clock.get().isBefore(known.until()) ? known : null);
         return own != null && (own.count() >= MAX_OF_A_KEY || own.bytes() >= MAX_BYTES_OF_A_KEY);
     }
 
@@ -184,7 +185,8 @@ final class FilingShares {
     }
 
     private void countFailure(FilingCharge charge) {
-        KeyFailures one = new KeyFailures(clock.get().plus(FAILURE_TIME), 1, charge.filed().bytes());
+        KeyFailures one = new KeyFailures(
+                clock.get().plus(FAILURE_TIME), 1, charge.filed().bytes());
         failures.merge(keyOf(charge.payer()), one, KeyFailures::plus);
         if (failures.size() > MAX_FAILING_KEYS) {
             failures.remove(failures.keySet().iterator().next());

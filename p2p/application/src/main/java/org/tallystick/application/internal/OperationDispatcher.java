@@ -264,8 +264,7 @@ final class OperationDispatcher {
         LongConsumer charged = caller.isStaff() ? bytes -> {} : bytes -> sending.charge(user, bytes);
         Transactions transactions = new Transactions(kit.link(), Optional.of(mark), charged);
         Optional<AccountId> outsider = caller.isStaff() ? Optional.empty() : Optional.of(caller.caller());
-        Filer filer = new Filer(
-                transactions, caller.person().map(person -> id), outsider, Optional.of(payer));
+        Filer filer = new Filer(transactions, caller.person().map(person -> id), outsider, Optional.of(payer));
         Request request = new SignedRequest(kit, caller, filer);
         Bytes answer = enteringRefusal(
                         operation,

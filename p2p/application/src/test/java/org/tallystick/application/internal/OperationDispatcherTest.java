@@ -105,10 +105,12 @@ class OperationDispatcherTest {
                         "queryHere",
                                 given -> given[0] instanceof PersonOf key && enrolled.contains(key.account())
                                         ? Optional.of(Hash.ZERO)
-                                        : given[0] instanceof QuotaOf ? List.of() : Optional.of("town")
-                                                .filter(town -> given[0] instanceof OrganisationOf asked
-                                                        && !List.of(GUEST, FORMER_OFFICER)
-                                                                .contains(asked.account()))));
+                                        : given[0] instanceof QuotaOf
+                                                ? List.of()
+                                                : Optional.of("town")
+                                                        .filter(town -> given[0] instanceof OrganisationOf asked
+                                                                && !List.of(GUEST, FORMER_OFFICER)
+                                                                        .contains(asked.account()))));
         AccountClient full = stub(AccountClient.class, Map.of("callAll", given -> {
             sent.addAll((List<?>) given[0]);
             throw new LedgerBusyException("no room for an entry");
