@@ -8,7 +8,7 @@ const SCHEMA_HASHES = new Map([
   ['access', 'c93efc69ba1a0e91baaf4d45ca10891c278627b5f767336e035a9cedc23fb7c7'],
   ['accounts', 'ca3e05802dc35e3a23c2f84b21532a2bcbffdd764c7accbcf9e469e7f1d09c29'],
   ['approvals', '2e50d02531cd56af70ec8fce9efee2d9305876619bd11a49e54201716a7425be'],
-  ['attachments', 'a24712488ecdbc235578165feb26ee8f3dee43aac8c580ac9b8307cea7c5d2c7'],
+  ['attachments', 'b0675b122856f5b705356e0e44aae4194186afc50e5b417ddf4e4d40963c04d0'],
   ['batch', 'de2fc5c5fe39d95ded5a28f2a772bea7f4b98f3cee5d766ed42ec93108f70b68'],
   ['bridge', '8353dbf336d2a2da2eacb623ec155548da8af217ad2916495bc8ddd732863262'],
   ['fees', 'd1fab1d06de88fc3d2e7516753050e9f9c6fc5dddf462425acc420d0a1154fb4'],
