@@ -1,5 +1,6 @@
 package org.tallystick.application;
 
+import java.util.List;
 import java.util.Optional;
 import org.tallystick.model.AccountId;
 
@@ -7,6 +8,12 @@ import org.tallystick.model.AccountId;
 public interface Request {
     /** The account that has signed in. */
     AccountId caller();
+
+    /**
+     * Where the caller comes from: its networks and its address, or its organisation and its account; at least one name. Anyone can
+     * make more keys, so divide by these what strangers share. An address is personal data: do not store it, and do not log it.
+     */
+    List<String> origin();
 
     /**
      * The person behind the caller's key, if this organisation has enrolled it. That says nothing of present roles; {@link Access}

@@ -36,6 +36,11 @@ final class SignedRequest extends ServiceClerk implements WriteRequest {
     }
 
     @Override
+    public List<String> origin() {
+        return from.origin();
+    }
+
+    @Override
     public Optional<Staff> staff() {
         return from.staff();
     }

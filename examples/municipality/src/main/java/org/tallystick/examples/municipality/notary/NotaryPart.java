@@ -14,9 +14,9 @@ import org.tallystick.anchor.WitnessTrust;
 import org.tallystick.anchor.notary.NotaryProof;
 import org.tallystick.application.Access;
 import org.tallystick.application.Application.Definition;
-import org.tallystick.application.Clerk;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Operation;
+import org.tallystick.application.WriteRequest;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Signed;
 import org.tallystick.contracts.notary.Notary;
@@ -101,12 +101,12 @@ public final class NotaryPart {
         }
     }
 
-    private Notarization record(RecordRoot asked, Clerk clerk) {
-        return entry(asked.root(), Optional.empty()).orElseGet(() -> send(new Notary.Notarize(asked.root()), clerk));
+    private Notarization record(RecordRoot asked, WriteRequest request) {
+        return entry(asked.root(), Optional.empty()).orElseGet(() -> send(new Notary.Notarize(asked.root()), request));
     }
 
     /** Checks first what the contract would revert, since a reverted call costs the town too. */
-    private Notarization recordSigned(RecordSignedRoot asked, Clerk clerk) {
+    private Notarization recordSigned(RecordSignedRoot asked, WriteRequest request) {
         require(kit.isSigned(asked.signed(), Notary.NotarizeSigned.class), "WrongSignature");
         Ownership ownership = asked.signed().statement();
         Optional<AccountId> signer = Optional.of(asked.signed().signer());
@@ -116,12 +116,12 @@ public final class NotaryPart {
             return known.get();
         }
         ownership.follows().ifPresent(earlier -> require(entry(earlier, signer).isPresent(), "NoEarlierVersion"));
-        return send(new Notary.NotarizeSigned(asked.signed()), clerk);
+        return send(new Notary.NotarizeSigned(asked.signed()), request);
     }
 
-    private Notarization send(Call<Notarization> call, Clerk clerk) {
-        require(allowance.take(organisation.today()), "NotaryFullToday");
-        return clerk.call(call);
+    private Notarization send(Call<Notarization> call, WriteRequest request) {
+        require(allowance.take(organisation.today(), request.origin()), "NotaryFullToday");
+        return request.call(call);
     }
 
     private Bytes prove(ProveRoot asked) {

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,6 +104,20 @@ class NotaryPartTest {
         bench.advance(Duration.ofDays(1));
         assertThat(service.health()).isEmpty();
         assertThat(visit(new RecordRoot(root(3))).version()).isEqualTo(1);
+    }
+
+    @Test
+    void aFloodFromOneAddressLeavesMostOfTheDayToOthers() {
+        int rootsADay = 60;
+        BenchService large = new BenchService(kit, Map.of(NotaryPart.AUTHORITIES.key(), ""));
+        NotaryPart.install(town, large, rootsADay);
+
+        assertRefused(
+                "NotaryFullToday",
+                () -> LongStream.rangeClosed(0, rootsADay).forEach(next -> large.call(stranger, new RecordRoot(root(next + 1)))));
+
+        assertThat(large.call(owner, new RecordRoot(root(100))).version()).isEqualTo(1);
+        assertThat(large.health()).isEmpty();
     }
 
     @Test
