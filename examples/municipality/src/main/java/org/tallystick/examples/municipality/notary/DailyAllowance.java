@@ -32,7 +32,10 @@ final class DailyAllowance {
             used = 0;
             usedByName.clear();
         }
-        double ofOrigin = origin.stream().mapToInt(name -> usedByName.getOrDefault(name, 0)).average().orElseThrow();
+        double ofOrigin = origin.stream()
+                .mapToInt(name -> usedByName.getOrDefault(name, 0))
+                .average()
+                .orElseThrow();
         if (used == perDay || (ofOrigin >= MIN_OF_AN_ORIGIN && PARTS * ofOrigin >= perDay - used)) {
             return false;
         }

@@ -114,7 +114,8 @@ class NotaryPartTest {
 
         assertRefused(
                 "NotaryFullToday",
-                () -> LongStream.rangeClosed(0, rootsADay).forEach(next -> large.call(stranger, new RecordRoot(root(next + 1)))));
+                () -> LongStream.rangeClosed(0, rootsADay)
+                        .forEach(next -> large.call(stranger, new RecordRoot(root(next + 1)))));
 
         assertThat(large.call(owner, new RecordRoot(root(100))).version()).isEqualTo(1);
         assertThat(large.health()).isEmpty();
