@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -32,6 +35,7 @@ import org.tallystick.node.NodeApplication;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.SettingException;
+import org.tallystick.projection.SqlProjection;
 
 /**
  * Opens a node from the properties {@code tallystick.*}. Every bean that is a {@link Contract} is a typed client, and the
@@ -126,6 +130,14 @@ public final class LedgerAutoConfiguration {
         settings.addServices(builder.service(listeners), tables.projection());
         customizers.forEach(customizer -> customizer.customize(builder));
         return builder.open();
+    }
+
+    /** Runs last, since a transaction manager can depend on any bean. */
+    @Bean
+    @ConditionalOnClass(name = {"jakarta.transaction.UserTransaction", "org.springframework.jdbc.core.JdbcTemplate"})
+    SmartInitializingSingleton ledgerListsOutsideJta(Ledger ledger, BeanFactory beans) {
+        return () -> ledger.service(SqlProjection.class)
+                .ifPresent(lists -> TransactionManagers.requirePlainPool(lists.dataSource(), beans));
     }
 
     @Bean

@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.tallystick.node.SettingException;
 
 /** Finds the manager under which the host writes to a database. A manager of another resource would not roll a position back. */
 final class TransactionManagers {
@@ -21,30 +23,55 @@ final class TransactionManagers {
     private TransactionManagers() {}
 
     /**
-     * The host's manager of the data source, or else its JTA manager if the data source joins that, or else a new one. The supplier
-     * may connect, so it fails while the database is away.
+     * The host's JTA manager if the data source joins that, or else its manager of the data source, or else a new one. JTA comes
+     * first: a global transaction inside a local one commits by itself, while a local one inside a global one fails.
+     * The supplier may connect, so it fails while the database is away.
      */
     static Supplier<PlatformTransactionManager> of(DataSource database, BeanFactory beans) {
-        List<PlatformTransactionManager> all =
-                beans.getBeanProvider(PlatformTransactionManager.class).stream().toList();
-        return () -> local(database, all)
-                .or(() -> global(database, all))
+        List<PlatformTransactionManager> all = allOf(beans);
+        return () -> global(database, all)
+                .or(() -> local(database, all))
                 .orElseGet(() -> new DataSourceTransactionManager(database));
     }
 
-    /** One for JPA is preferred, as it serves JDBC too. */
+    /** Rejects a data source for lists that joins the host's JTA manager. One that is away passes, so that the host can start. */
+    static void requirePlainPool(DataSource lists, BeanFactory beans) {
+        boolean isGlobal;
+        try {
+            isGlobal = global(lists, allOf(beans)).isPresent();
+        } catch (RuntimeException e) {
+            return; // health reports a database that cannot be used
+        }
+        if (isGlobal) {
+            throw new SettingException(
+                    "declare a SqlProjection bean with a plain pool, or set tallystick.projection=false:"
+                            + " lists end their own transactions, which a DataSource of JTA does not allow");
+        }
+    }
+
+    private static List<PlatformTransactionManager> allOf(BeanFactory beans) {
+        return beans.getBeanProvider(PlatformTransactionManager.class).stream().toList();
+    }
+
+    /** One for JPA is preferred, as it serves JDBC too; false sorts first. */
     private static Optional<PlatformTransactionManager> local(
             DataSource database, List<PlatformTransactionManager> all) {
         return all.stream()
-                .filter(manager -> HostBeans.dataSourceOf(manager).equals(Optional.of(database)))
-                .min(Comparator.comparing(manager -> manager instanceof DataSourceTransactionManager)); // false first
+                .filter(manager -> HostBeans.dataSourceOf(targetOf(manager)).equals(Optional.of(database)))
+                .min(Comparator.comparing(manager -> targetOf(manager) instanceof DataSourceTransactionManager));
     }
 
     private static Optional<PlatformTransactionManager> global(
             DataSource database, List<PlatformTransactionManager> all) {
         return all.stream()
-                .filter(manager -> HostBeans.isA(manager, JTA) && joins(database, manager))
+                .filter(manager -> HostBeans.isA(targetOf(manager), JTA) && joins(database, manager))
                 .findFirst();
+    }
+
+    /** A proxy of interfaces, as an aspect makes one, hides the class of a manager and its data source. */
+    private static Object targetOf(Object manager) {
+        Object target = AopProxyUtils.getSingletonTarget(manager);
+        return target == null ? manager : targetOf(target);
     }
 
     private static boolean joins(DataSource database, PlatformTransactionManager manager) {

@@ -8,33 +8,39 @@ import jakarta.transaction.UserTransaction;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Map;
 import javax.sql.DataSource;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.transaction.jta.JtaTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.tallystick.model.Hash;
 import org.tallystick.spring.ListenerPositions.Cursor;
 
-/** Positions in an application whose only transaction manager is one of JTA. */
+/** Positions in an application with a transaction manager of JTA. */
 class JdbcListenerPositionsTest {
     private static final String NAME = "diary";
     private static final Cursor FIRST = Cursor.startOf(1);
     private static final Cursor NEXT = Cursor.startOf(2);
 
+    private final StaticListableBeanFactory beans = new StaticListableBeanFactory();
     private DataSource database;
     private EnlistingPool pool;
     private JtaTransactionManager manager;
 
-    /** A pool that gives all callers within a global transaction the same connection. For one thread. */
+    /** A pool that gives all callers within a global transaction the same connection. One thread has transactions. */
     private static final class EnlistingPool extends DelegatingDataSource {
+        private final Thread owner = Thread.currentThread();
         private Connection enlisted;
 
         EnlistingPool(DataSource target) {
@@ -43,7 +49,7 @@ class JdbcListenerPositionsTest {
 
         @Override
         public Connection getConnection() throws SQLException {
-            if (enlisted == null) {
+            if (!owner.equals(Thread.currentThread()) || enlisted == null) {
                 return super.getConnection();
             }
             ProxyFactory handle = new ProxyFactory(Connection.class, (MethodInterceptor)
@@ -85,10 +91,15 @@ class JdbcListenerPositionsTest {
         database = Hosts.h2(directory, "own");
         pool = new EnlistingPool(database);
         manager = new JtaTransactionManager(pool.transactions());
+        beans.addBean("manager", manager);
     }
 
-    @Test
-    void whatAListenerWritesInAGlobalTransactionIsWrittenOnce() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void whatAListenerWritesInAGlobalTransactionIsWrittenOnce(boolean hasLocalManagerToo) {
+        if (hasLocalManagerToo) {
+            beans.addBean("local", new DataSourceTransactionManager(pool));
+        }
         assertWrittenOnce(
                 pool,
                 () -> new TransactionTemplate(manager)
@@ -102,10 +113,47 @@ class JdbcListenerPositionsTest {
         assertWrittenOnce(database, () -> new JdbcTemplate(database).update("insert into notes values (1)"));
     }
 
+    @Test
+    void ofLocalManagersOnlyThatOfTheDatabaseIsUsedAndOneForJpaComesFirst() {
+        DataSourceTransactionManager own = new DataSourceTransactionManager(database);
+        beans.addBean("other", new DataSourceTransactionManager(new DelegatingDataSource(database)));
+        beans.addBean("own", own);
+        assertThat(TransactionManagers.of(database, beans).get()).isSameAs(own);
+
+        JpaTransactionManager jpa = new JpaTransactionManager();
+        jpa.setDataSource(database);
+        beans.addBean("jpa", jpa);
+        assertThat(TransactionManagers.of(database, beans).get()).isSameAs(jpa);
+    }
+
+    @Test
+    void managersAreFoundBehindProxiesOfInterfaces() {
+        Object global = new ProxyFactory(manager).getProxy();
+        Object local = new ProxyFactory(new DataSourceTransactionManager(database)).getProxy();
+        beans.addBean("manager", global);
+        beans.addBean("local", local);
+
+        assertThat(TransactionManagers.of(pool, beans).get()).isSameAs(global);
+        assertThat(TransactionManagers.of(database, beans).get()).isSameAs(local);
+    }
+
+    @Test
+    void listsInAPoolOfJtaEndTheStartWithTheRemedy() {
+        Hosts.inMemory()
+                .withBean(DataSource.class, () -> pool)
+                .withBean(JtaTransactionManager.class, () -> manager)
+                .run(context -> assertThat(context).getFailure().hasMessageContaining("with a plain pool"));
+    }
+
+    @Test
+    void aPlainPoolServesListsAlsoWhileItIsAway() {
+        TransactionManagers.requirePlainPool(database, beans);
+        TransactionManagers.requirePlainPool(new DriverManagerDataSource("jdbc:away"), beans);
+    }
+
     private void assertWrittenOnce(DataSource source, Runnable writing) {
-        ListenerPositions positions = JdbcListenerPositions.of(
-                        new StaticListableBeanFactory(Map.of("source", source, "manager", manager)), Hash.ZERO)
-                .orElseThrow();
+        beans.addBean("source", source);
+        ListenerPositions positions = JdbcListenerPositions.of(beans, Hash.ZERO).orElseThrow();
         positions.load(NAME, FIRST);
 
         assertThatIllegalStateException()
