@@ -3,7 +3,7 @@
 #   root                   the checkout, as an absolute path
 #   module                 the program's module, relative to root
 #   status_without_tools   optional: the exit status if Java or Maven is missing or the build fails; 3 by default
-# It gets java, target, jar and classpath. All messages go to standard error; standard output belongs to the program.
+# It gets java, target, jar, classpath and collector. All messages go to standard error; standard output belongs to the program.
 # shellcheck shell=sh disable=SC2034,SC2154
 
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java
@@ -19,6 +19,19 @@ give_up() {
 require_command() {
     command -v "$1" >/dev/null 2>&1 ||
         give_up "There is no $1 command; install a JDK, 17 or later, and Maven, 3.8 or later."
+}
+
+# Java does not start with two garbage collectors, and Maven, nodes and loads name their own. So this takes the option
+# that names one out of some variables of the environment. It leaves it in collector, which is otherwise empty.
+take_collector() {
+    option='-XX:\+Use(Serial|Parallel|G1|Z|Shenandoah|Epsilon)GC'
+    collector=
+    for variable in "$@"; do
+        if found=$(printenv "$variable" | grep -oE -e "$option"); then
+            collector=$found
+            export "$variable=$(printenv "$variable" | sed -E "s/[\"']$option[\"']|$option//g")"
+        fi
+    done
 }
 
 # The tests of consensus and of the projection count as sources, because the benchmarks use their fixtures.
@@ -69,6 +82,8 @@ build() {
 }
 
 require_command "$java"
+take_collector MAVEN_OPTS
+take_collector JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
 if ! is_up_to_date; then
     require_command mvn
     mkdir -p "$root/target"

@@ -7,12 +7,7 @@ module=examples/municipality
 . "$root/.mvn/launch.sh"
 pages=-XX:-UseLargePages
 [ "$(uname)" = Linux ] && pages=-XX:+UseTransparentHugePages
-# Java does not start with two collectors.
-case "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
-*-XX:+Use*GC*) collector='' ;;
-*) collector=-XX:+UseSerialGC ;;
-esac
-tuning="-Xmn150m -Xmx2g $collector $pages -Xlog:disable -Xlog:all=warning:stderr"
+tuning="-Xmn150m -Xmx2g ${collector:--XX:+UseSerialGC} $pages -Xlog:disable -Xlog:all=warning:stderr"
 # The option that keeps Java from announcing the directives also hides why it does not start.
 refusal=$("$java" $tuning -version 2>&1) || give_up "$refusal"
 exec "$java" $tuning --enable-native-access=ALL-UNNAMED \

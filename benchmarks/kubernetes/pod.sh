@@ -32,9 +32,15 @@ for index in $(seq "$VALIDATORS"); do
     echo "$name $ssh $name env JAVA_HOME=${JAVA_HOME:-}" >>hosts
 done
 
+# Java does not start with two collectors.
+case "${JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
+*-XX:+Use*GC*) collector='' ;;
+*) collector=-XX:+UseSerialGC ;;
+esac
+
 status=0
 # shellcheck disable=SC2086 # flags are split into words
-"${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx512m -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED -Djava.io.tmpdir="$HOME" \
+"${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx512m $collector --enable-native-access=ALL-UNNAMED -Djava.io.tmpdir="$HOME" \
     ${JAVA_OPTS:-} org.tallystick.benchmarks.Bench lab cluster --validators "$VALIDATORS" "$@" --hosts hosts --json result.json >&2 ||
     status=$?
 if [ $status != 0 ]; then

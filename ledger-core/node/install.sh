@@ -80,8 +80,9 @@ list_classes() {
     node=
 }
 
+# Options in the environment could name a second collector.
 dump_archive() {
-    "$java" -Xshare:dump -Xmx256m -XX:+UseSerialGC -XX:-CreateCoredumpOnCrash -XX:SharedClassListFile="$1" \
+    env -i "$java" -Xshare:dump -Xmx256m -XX:+UseSerialGC -XX:-CreateCoredumpOnCrash -XX:SharedClassListFile="$1" \
         --enable-native-access=ALL-UNNAMED -XX:SharedArchiveFile="$home/classes.jsa" -cp "$classpath" >/dev/null 2>&1
 }
 

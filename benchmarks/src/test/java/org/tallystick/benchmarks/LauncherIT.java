@@ -108,15 +108,45 @@ class LauncherIT {
         assertThat(launch.err()).contains("heap size");
     }
 
-    private Launch launchTown(String javaOptions) throws IOException, InterruptedException {
-        Files.createDirectories(root.resolve(".mvn"));
-        Files.createDirectories(root.resolve("examples/municipality"));
-        for (String file :
-                List.of(".mvn/launch.sh", "examples/municipality.sh", "examples/municipality/compiler.directives")) {
+    /** The made-up Maven names a collector, as the real one does in {@code .mvn/jvm.config}. */
+    @ParameterizedTest
+    @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
+    void aCollectorInTheEnvironmentStopsNeitherMavenNorAMeasurement(String variable) throws Exception {
+        ProcessBuilder shell = script("benchmarks/bench.sh", "ledger-core/node/launch.sh");
+        shell.command().add("start");
+        shell.environment().put(variable, "-Dkept='a  b' -XX:+UseG1GC -Xss1m");
+        shell.environment().put("MAVEN_OPTS", "-XX:+UseParallelGC");
+
+        Launch launch = run(shell, """
+                "$JAVA_HOME/bin/java" -XX:+UseSerialGC $MAVEN_OPTS -version || exit
+                mkdir -p benchmarks/target && touch benchmarks/target/benchmarks.jar
+                """);
+
+        assertThat(launch.err()).contains("Could not find or load main class", "-Dkept='a  b'  -Xss1m");
+    }
+
+    @Test
+    void theProgramOfACheckoutGetsTheCollectorOfItsEnvironment() throws Exception {
+        ProcessBuilder shell = script("ledger-core/node/tallystick", "ledger-core/node/launch.sh");
+        shell.environment().put("JAVA_TOOL_OPTIONS", "-XX:+UseParallelGC");
+        shell.environment().put("JAVA_OPTS", "-Xlog:gc:stderr");
+
+        Launch launch = run(shell, "mkdir -p ledger-core/node/target && touch ledger-core/node/target/node.jar");
+
+        assertThat(launch.err()).contains("Using Parallel");
+    }
+
+    /** Copies a script, a file that it needs and the launcher into the made-up checkout. */
+    private ProcessBuilder script(String name, String needed) throws IOException {
+        for (String file : List.of(".mvn/launch.sh", name, needed)) {
+            Files.createDirectories(root.resolve(file).getParent());
             Files.copy(Checkout.root().resolve(file), root.resolve(file));
         }
-        ProcessBuilder shell = new ProcessBuilder(
-                "sh", root.resolve("examples/municipality.sh").toString());
+        return new ProcessBuilder("sh", root.resolve(name).toString());
+    }
+
+    private Launch launchTown(String javaOptions) throws IOException, InterruptedException {
+        ProcessBuilder shell = script("examples/municipality.sh", "examples/municipality/compiler.directives");
         shell.environment().put("JAVA_TOOL_OPTIONS", javaOptions);
         return run(
                 shell, "mkdir -p examples/municipality/target && touch examples/municipality/target/municipality.jar");

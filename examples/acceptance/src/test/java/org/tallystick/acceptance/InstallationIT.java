@@ -18,6 +18,7 @@ class InstallationIT {
         Path realNode = directory.resolve("real");
         ProcessBuilder install = install(home);
         install.environment().put("TALLYSTICK_DIRECTORY", realNode.toString());
+        install.environment().put("JAVA_TOOL_OPTIONS", "-XX:+UseG1GC");
 
         Programs.run(install);
 

@@ -94,7 +94,7 @@ class PodScriptIT {
                 "FILES=" + directory,
                 "HOME=" + scratch(),
                 "CLASSPATH=" + System.getProperty("java.class.path"),
-                "JAVA_OPTS=-XX:TieredStopAtLevel=1 -Dtallystick.node.flags=-XX:TieredStopAtLevel=1",
+                "JAVA_OPTS=-XX:+UseParallelGC -XX:TieredStopAtLevel=1 -Dtallystick.node.flags=-XX:TieredStopAtLevel=1",
                 "KEY_FILE=" + directory.resolve("key"),
                 "JOB_NAME=job",
                 "JOB_COMPLETION_INDEX=" + index,

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -151,6 +152,11 @@ public final class ChildJvm implements AutoCloseable {
 
     /** How a child is started. One command can start many children. Not safe for use by several threads. */
     public static final class Command {
+        private static final Pattern COLLECTOR =
+                Pattern.compile("([\"']?)-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah|Epsilon)GC\\1");
+        private static final List<String> OPTION_VARIABLES =
+                List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
+
         private final Class<?> mainClass;
         private final List<String> jvmOptions = new ArrayList<>();
         private final List<String> arguments = new ArrayList<>();
@@ -170,7 +176,7 @@ public final class ChildJvm implements AutoCloseable {
             return this;
         }
 
-        /** Adds options of the JVM, such as {@code -Xmx256m}. */
+        /** Adds options of the JVM, such as {@code -Xmx256m}. A garbage collector replaces that of the environment. */
         public Command jvmOptions(String... options) {
             return jvmOptions(List.of(options));
         }
@@ -226,6 +232,15 @@ public final class ChildJvm implements AutoCloseable {
         ChildJvm start(List<String> firstArguments) {
             ProcessBuilder builder = new ProcessBuilder(words(firstArguments));
             builder.environment().putAll(environment);
+            if (jvmOptions.stream().anyMatch(COLLECTOR.asMatchPredicate())) { // Java does not start with two
+                for (String variable : OPTION_VARIABLES) {
+                    builder.environment()
+                            .computeIfPresent(
+                                    variable,
+                                    (name, options) ->
+                                            COLLECTOR.matcher(options).replaceAll(""));
+                }
+            }
             try {
                 ChildJvm child =
                         new ChildJvm(builder.redirectError(errorTarget()).start(), errorLog);

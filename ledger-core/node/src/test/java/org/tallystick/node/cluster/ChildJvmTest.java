@@ -63,6 +63,17 @@ class ChildJvmTest {
     }
 
     @Test
+    void aChildStartsAlsoIfItsEnvironmentNamesAnotherCollector(@TempDir Path directory) throws IOException {
+        try (ChildJvm child = small(EchoProgram.class)
+                .arguments(42)
+                .environment("JAVA_TOOL_OPTIONS", "-XX:+UseG1GC -Dshape=round")
+                .errorsTo(directory.resolve("child.log"))
+                .start()) {
+            assertThat(child.ask("ball")).endsWith("round ball");
+        }
+    }
+
+    @Test
     void aChildThatFailsIsReportedWithItsException(@TempDir Path directory) {
         try (ChildJvm child = small(EchoProgram.class)
                 .errorsTo(directory.resolve("logs/child.log"))
