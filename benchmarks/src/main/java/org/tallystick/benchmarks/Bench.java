@@ -1,6 +1,5 @@
 package org.tallystick.benchmarks;
 
-import java.io.OutputStreamWriter;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -90,7 +89,12 @@ public final class Bench {
 
     /** Runs a command and returns its {@link ExitStatus}. Help goes to {@code out}, errors go to {@code err}. */
     public static int execute(PrintWriter out, PrintWriter err, String... arguments) {
-        return commandLine().setOut(out).setErr(err).execute(arguments);
+        int status = commandLine().setOut(out).setErr(err).execute(arguments);
+        if (status == ExitStatus.PASSED && out.checkError()) {
+            err.println("The output could not be written.");
+            return ExitStatus.CANNOT_RUN;
+        }
+        return status;
     }
 
     static CommandLine commandLine() {
@@ -106,7 +110,7 @@ public final class Bench {
     }
 
     private static PrintWriter writer(PrintStream stream) {
-        return new PrintWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8), true);
+        return new PrintWriter(stream, true, StandardCharsets.UTF_8); // in this form it learns of the stream's errors
     }
 
     private static Duration duration(String text) {

@@ -41,6 +41,15 @@ class BenchTest {
     }
 
     @Test
+    void outputThatCannotBeWrittenIsNoSuccess() {
+        PrintWriter closed = new PrintWriter(out);
+        closed.close();
+
+        assertThat(Bench.execute(closed, new PrintWriter(err, true), "--help")).isEqualTo(ExitStatus.CANNOT_RUN);
+        assertThat(err.toString()).contains("could not be written");
+    }
+
+    @Test
     void helpWorksAtEveryDepthAndNeedsNoRequiredOption() {
         assertThat(bench("--help")).isZero();
         assertThat(out.toString())

@@ -102,10 +102,15 @@ public final class TownCommand implements Callable<Integer> {
     public static void main(String[] arguments) {
         System.setProperty("http.maxConnections", "64");
         TownCommand command = new TownCommand();
-        System.exit(new CommandLine(command)
+        int status = new CommandLine(command)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setExecutionExceptionHandler((fault, line, parsed) -> command.fail(fault))
-                .execute(arguments));
+                .execute(arguments);
+        if (status == 0 && System.out.checkError()) { // a statement or a story's figures would be cut off unnoticed
+            command.terminal.println("municipality.sh: the output could not be written");
+            status = 1;
+        }
+        System.exit(status);
     }
 
     @Override

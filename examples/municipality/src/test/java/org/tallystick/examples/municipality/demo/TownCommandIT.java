@@ -3,6 +3,7 @@ package org.tallystick.examples.municipality.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,6 +17,8 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.node.cluster.ChildJvm;
 
@@ -153,6 +156,25 @@ class TownCommandIT {
     @Test
     void aDirectoryThatCannotBeUsedIsOneSentence() throws IOException {
         assertFails(Files.createFile(directory.resolve("file")), "cannot be used");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aStatementThatCannotBeWrittenIsAFailure() throws Exception {
+        Path payments = Files.writeString(directory.resolve("pain.xml"), """
+                <Document><MsgId>1</MsgId><NbOfTxs>0</NbOfTxs><CtrlSum>0</CtrlSum><ReqdExctnDt>2026-03-01</ReqdExctnDt>
+                <DbtrAcct><IBAN>NL91ABNA0417164300</IBAN></DbtrAcct></Document>""");
+        ProcessBuilder bank = new ProcessBuilder(System.getProperty("java.home") + "/bin/java");
+        bank.command()
+                .addAll(ChildJvm.command(TownCommand.class)
+                        .jvmOptions("-XX:TieredStopAtLevel=1")
+                        .endsWithItsInput()
+                        .javaArguments(System.getProperty("java.class.path"), List.of("--bank=" + payments)));
+        bank.redirectOutput(new File("/dev/full"))
+                .redirectError(directory.resolve("errors").toFile());
+
+        assertThat(bank.start().waitFor()).isOne();
+        assertThat(errors()).contains("the output could not be written");
     }
 
     private void assertFails(Path home, String sentence) throws IOException {
