@@ -120,7 +120,11 @@ class HostsIT {
                 project.resolve("pom.xml"),
                 Files.readString(project.resolve("pom.xml"))
                         .replace("4.2.0", boot)
-                        .replace("</dependencies>", FOR_TESTS));
+                        .replace("</dependencies>", flywayOf(boot) + FOR_TESTS));
+        Files.writeString(
+                Files.createDirectories(project.resolve("src/main/resources/db/migration"))
+                        .resolve("V1__index.sql"),
+                "create index tally_by_votes on ledger_poll_tally (value_);");
         String tests = maven(
                 "test dependency:build-classpath -DincludeScope=runtime -Dmdep.outputFile=classpath -Dsurefire.runOrder=alphabetical -DargLine=-XX:TieredStopAtLevel=1");
         assertThat(tests).contains("Tests run: 2, Failures: 0");
@@ -131,6 +135,7 @@ class HostsIT {
                 .map("--"::concat)
                 .toArray(String[]::new));
         assertThat(ask("POST", "votes/pool")).isEqualTo("1");
+        logged("Successfully applied 1 migration");
         logged("Final: Voted.choice=pool, votes=1");
         await().untilAsserted(() -> assertThat(ask("GET", "votes")).isEqualTo("[{\"CHOICE\":\"pool\",\"VOTES\":1}]"));
         await().untilAsserted(() ->
@@ -154,6 +159,12 @@ class HostsIT {
         }
     }
 
+    private static String flywayOf(String boot) {
+        return boot.startsWith("3")
+                ? "<dependency><groupId>org.flywaydb</groupId><artifactId>flyway-core</artifactId></dependency>"
+                : "<dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-flyway</artifactId></dependency>";
+    }
+
     /** In turns, the same application with its node and without. */
     private void measure() throws Exception {
         Files.delete(project.resolve("target/classes/example/Votes.class"));
@@ -161,7 +172,7 @@ class HostsIT {
                 project.resolve("classpath"),
                 Files.readString(project.resolve("classpath")).replace("devtools", "left-out"));
         for (int turn = 0; turn < 6; turn++) {
-            start("--tallystick.enabled=" + (turn % 2 == 0));
+            start("--spring.flyway.enabled=false", "--tallystick.enabled=" + (turn % 2 == 0));
             String seconds = logged("process running for ([\\d.]+)");
             String heap = Programs.run(new ProcessBuilder(jdk + "/bin/jcmd", "" + service.pid(), "GC.class_histogram"))
                     .strip();
