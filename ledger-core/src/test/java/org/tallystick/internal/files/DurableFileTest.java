@@ -1,0 +1,45 @@
+package org.tallystick.internal.files;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DurableFileTest {
+    private Path file;
+    private Path draft;
+
+    @BeforeEach
+    void writeFile(@TempDir Path directory) throws IOException {
+        file = Files.writeString(directory.resolve("file"), "the old content");
+        draft = directory.resolve("draft");
+    }
+
+    @Test
+    void aFinishedDraftReplacesTheFileAlsoOnAnInterruptedThread() throws IOException {
+        Files.writeString(draft, "new");
+
+        Thread.currentThread().interrupt();
+        try {
+            DurableFile.replaceBy(file, draft);
+        } finally {
+            assertThat(Thread.interrupted()).isTrue();
+        }
+
+        assertThat(file).hasContent("new");
+        assertThat(draft).doesNotExist();
+    }
+
+    @Test
+    void aMissingDraftLeavesTheFile() {
+        assertThatThrownBy(() -> DurableFile.replaceBy(file, draft)).isInstanceOf(NoSuchFileException.class);
+
+        assertThat(file).hasContent("the old content");
+    }
+}
