@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.crypto.Sha256;
@@ -15,11 +17,14 @@ import org.tallystick.signers.DeviceException;
  * Gives a token each version of a PIN's file until it has rejected it once, since a few wrong PINs lock a token.
  *
  * <p>A rejection is noted in a file, for other signers and for the process that a service manager starts next. The note has the
- * time at which the PIN's file was written, and nothing of the PIN: a wrong one is often nearly the right one.
+ * times at which the PIN's file was written, and nothing of the PIN: a wrong one is often nearly the right one.
+ *
+ * <p>A service manager can write that file at each start, as systemd does for a credential. So the rejections in a row are bounded too.
  */
 final class PinGuard {
     private static final Logger LOG = LoggerFactory.getLogger(PinGuard.class);
     private static final int NAME_DIGITS = 16;
+    private static final int MAX_REJECTIONS = 2; // the strictest tokens lock at the third
 
     private final Path pinFile;
     private final Path directory;
@@ -35,28 +40,34 @@ final class PinGuard {
         String version = version(); // before the PIN, so that a correction in between is not taken for rejected
         byte[] pin = SecretFile.firstLine(pinFile, Pkcs11Uri.PIN_SOURCE);
         Path note = noteFor(token);
+        List<String> noted = read(note);
         try {
-            if (version.equals(rejectedVersion) || version.equals(read(note))) {
-                throw rejected("the token has rejected the PIN");
+            if (version.equals(rejectedVersion) || noted.contains(version) || noted.size() >= MAX_REJECTIONS) {
+                throw rejected("the token has rejected the PIN", note, noted);
             } else if (token.isNearlyLocked()) {
                 throw new DeviceException(
                         "one more wrong PIN locks the token, so none is tried; log in once with the vendor's tool");
             }
             login.accept(pin);
+            if (!noted.isEmpty()) {
+                remove(note);
+            }
         } catch (Cryptoki.Fault fault) {
             if (!fault.isAboutPin()) {
                 throw fault;
             }
             rejectedVersion = version;
-            write(note, version);
-            throw rejected("the token has rejected the PIN (" + fault.getMessage() + ")");
+            List<String> all = Stream.concat(noted.stream(), Stream.of(version)).toList();
+            write(note, all);
+            throw rejected("the token has rejected the PIN (" + fault.getMessage() + ")", note, all);
         } finally {
             Arrays.fill(pin, (byte) 0);
         }
     }
 
-    private DeviceException rejected(String reason) {
-        return new DeviceException(reason + "; it is not tried again until " + pinFile + " is written anew");
+    private DeviceException rejected(String reason, Path note, List<String> noted) {
+        String further = noted.size() >= MAX_REJECTIONS ? " and " + note + " is deleted" : "";
+        return new DeviceException(reason + "; it is not tried again until " + pinFile + " is written anew" + further);
     }
 
     private String version() {
@@ -74,17 +85,25 @@ final class PinGuard {
                 "rejected-pin-" + Sha256.hash(Bytes.utf8(subject)).toHex().substring(0, NAME_DIGITS));
     }
 
-    private static String read(Path note) {
+    private static List<String> read(Path note) {
         try {
-            return Files.readString(note);
+            return Files.readAllLines(note);
         } catch (IOException e) {
-            return "";
+            return List.of();
         }
     }
 
-    private static void write(Path note, String version) {
+    private static void remove(Path note) {
         try {
-            Files.writeString(note, version);
+            Files.deleteIfExists(note);
+        } catch (IOException e) {
+            LOG.warn("{} cannot be deleted, so its rejections still count", note);
+        }
+    }
+
+    private static void write(Path note, List<String> versions) {
+        try {
+            Files.write(note, versions);
         } catch (IOException e) {
             LOG.warn("{} cannot be written, so the next start will try the rejected PIN again", note);
         }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -88,6 +89,44 @@ class Pkcs11DeviceTest {
         writePin(FakeCryptoki.PIN);
         first.connect();
         assertThat(library.triedPins).containsExactly("s3cret", FakeCryptoki.PIN);
+    }
+
+    /** As systemd writes a credential. */
+    @Test
+    void aWrongPinThatIsWrittenAtEachStartIsTriedTwice() throws IOException {
+        for (int start = 0; start < 4; start++) {
+            startWithWrongPin();
+        }
+        assertThat(library.triedPins).hasSize(2);
+
+        writePin(FakeCryptoki.PIN);
+        Path note;
+        try (Stream<Path> files = Files.list(directory)) {
+            note = files.filter(file -> file.getFileName().toString().startsWith("rejected-pin-"))
+                    .findFirst()
+                    .orElseThrow();
+        }
+        assertThatThrownBy(device()::connect).hasMessageContaining(note + " is deleted");
+        Files.delete(note);
+        assertThat(device().connect()).isEqualTo(library.key.publicKey());
+    }
+
+    @Test
+    void theRightPinClearsEarlierRejections() throws IOException {
+        for (int round = 0; round < 3; round++) {
+            startWithWrongPin();
+            writePin(FakeCryptoki.PIN);
+            Device device = device();
+            assertThat(device.connect()).isEqualTo(library.key.publicKey());
+            device.close();
+        }
+    }
+
+    private void startWithWrongPin() throws IOException {
+        writePin("s3cret");
+        Device device = device();
+        assertThatThrownBy(device::connect).hasMessageContaining("rejected the PIN");
+        device.close();
     }
 
     @Test
