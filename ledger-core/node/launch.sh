@@ -30,8 +30,8 @@ case "${JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTION
 esac
 
 if [ "$subcommand" = run ]; then
-    # A node recovers from a full heap by itself. Platforms set these in JAVA_TOOL_OPTIONS.
-    tuning="$compiler -XX:MaxRAMPercentage=50 -XX:-ExitOnOutOfMemoryError -XX:-CrashOnOutOfMemoryError"
+    # A node recovers from a full heap by itself. Platforms set the option to crash in JAVA_TOOL_OPTIONS.
+    tuning="$compiler -XX:MaxRAMPercentage=50 -XX:-CrashOnOutOfMemoryError"
     trap '' HUP USR1 USR2 # also while Java starts
     export _JAVA_SR_SIGNUM=26 # Java 17 crashes on a SIGUSR2 from outside, so it gets SIGVTALRM for its own use
 elif [ "$subcommand" = verify-poll ]; then
@@ -46,8 +46,10 @@ fi
 { [ -r . ] && [ -x . ]; } || tuning="$tuning -XX:-UsePerfData"
 
 # Standard output is for the result alone, so the JVM's own messages go to standard error.
+# An exit at a full heap has the code of a wrong passphrase, after which systemd gives up. So not even JAVA_OPTS can ask for it.
 set -f
 exec "$java" $tuning -XX:+DisplayVMOutputToStderr -Xlog:disable -Xlog:all=warning:stderr \
     --enable-native-access=ALL-UNNAMED -Dorg.slf4j.simpleLogger.showDateTime=true \
     -Dorg.slf4j.simpleLogger.dateTimeFormat="yyyy-MM-dd'T'HH:mm:ssXXX" -Dorg.slf4j.simpleLogger.showShortLogName=true \
-    ${JAVA_OPTS:-} -cp "$classpath${TALLYSTICK_CLASSPATH:+:$TALLYSTICK_CLASSPATH}" org.tallystick.node.cli.Tallystick "$@"
+    ${JAVA_OPTS:-} -XX:-ExitOnOutOfMemoryError \
+    -cp "$classpath${TALLYSTICK_CLASSPATH:+:$TALLYSTICK_CLASSPATH}" org.tallystick.node.cli.Tallystick "$@"

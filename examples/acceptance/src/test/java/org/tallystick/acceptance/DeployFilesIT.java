@@ -75,6 +75,9 @@ class DeployFilesIT {
                 .start();
         assertThat(check.inputReader(StandardCharsets.UTF_8).lines()).noneMatch(line -> line.contains("tallystick"));
         assertThat(check.waitFor()).isZero();
+        assertThat(unit.lines())
+                .as("a node ends with 0 after any SIGTERM, and with 143 while Java starts")
+                .contains("Restart=always", "SuccessExitStatus=143");
     }
 
     record Compose(Map<String, ComposeService> services, Map<String, Object> volumes) {}

@@ -89,6 +89,13 @@ class SurroundingsIT extends Terminal {
                 .doesNotContain("hunter2");
     }
 
+    /** Java would end with the code of a wrong passphrase, after which the unit of systemd starts no node again. */
+    @Test
+    void noOptionMakesJavaExitAtAFullHeap() throws Exception {
+        assertThat(run("JAVA_OPTS='-XX:+ExitOnOutOfMemoryError -XX:+PrintFlagsFinal' tallystick run --help", Exit.OK))
+                .containsPattern(" ExitOnOutOfMemoryError += false");
+    }
+
     private void argumentsAreSignedAsTypedOrNotAtAll() throws Exception {
         assertThat(run("LANG= tallystick call notes Echo text=$cafe", Exit.OK)).endsWith("\nCafé\n");
         String height = member("height", "a", "status");
