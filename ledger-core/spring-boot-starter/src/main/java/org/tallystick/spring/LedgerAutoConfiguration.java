@@ -137,7 +137,8 @@ public final class LedgerAutoConfiguration {
     @ConditionalOnClass(name = {"jakarta.transaction.UserTransaction", "org.springframework.jdbc.core.JdbcTemplate"})
     SmartInitializingSingleton ledgerListsOutsideJta(Ledger ledger, BeanFactory beans) {
         return () -> ledger.service(SqlProjection.class)
-                .ifPresent(lists -> TransactionManagers.requirePlainPool(lists.dataSource(), beans));
+                .ifPresent(lists -> TransactionManagers.requirePlainPool(
+                        lists.dataSource(), beans, "declare a SqlProjection bean with a plain pool"));
     }
 
     @Bean

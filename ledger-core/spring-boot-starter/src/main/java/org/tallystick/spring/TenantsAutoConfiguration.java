@@ -3,9 +3,12 @@ package org.tallystick.spring;
 import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
@@ -59,6 +62,20 @@ final class TenantsAutoConfiguration {
         }
         return LedgerAutoConfiguration.settingsIn(
                 environment, Map.of(Setting.PROJECTION, Boolean.toString(!databases.isEmpty())));
+    }
+
+    /** Stands before {@link #nodeHost}, so that it applies only with that bean. */
+    @Bean
+    @ConditionalOnMissingBean(NodeHost.class)
+    @ConditionalOnClass(name = {"jakarta.transaction.UserTransaction", "org.springframework.jdbc.core.JdbcTemplate"})
+    SmartInitializingSingleton hostListsOutsideJta(
+            NodeSettings settings, ObjectProvider<DataSource> databases, BeanFactory beans) {
+        return () -> {
+            if (settings.flag(Setting.PROJECTION)) {
+                databases.ifUnique(lists ->
+                        TransactionManagers.requirePlainPool(lists, beans, "make a plain pool the primary DataSource"));
+            }
+        };
     }
 
     /** Depends on all databases through its settings, so Spring closes them after it. Never lazy: no other bean need ask for it. */

@@ -35,7 +35,7 @@ final class TransactionManagers {
     }
 
     /** Rejects a data source for lists that joins the host's JTA manager. One that is away passes, so that the host can start. */
-    static void requirePlainPool(DataSource lists, BeanFactory beans) {
+    static void requirePlainPool(DataSource lists, BeanFactory beans, String remedy) {
         boolean isGlobal;
         try {
             isGlobal = global(lists, allOf(beans)).isPresent();
@@ -43,9 +43,8 @@ final class TransactionManagers {
             return; // health reports a database that cannot be used
         }
         if (isGlobal) {
-            throw new SettingException(
-                    "declare a SqlProjection bean with a plain pool, or set tallystick.projection=false:"
-                            + " lists end their own transactions, which a DataSource of JTA does not allow");
+            throw new SettingException(remedy + ", or set tallystick.projection=false:"
+                    + " lists end their own transactions, which a DataSource of JTA does not allow");
         }
     }
 

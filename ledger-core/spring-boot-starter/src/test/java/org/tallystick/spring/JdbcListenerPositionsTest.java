@@ -17,6 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
@@ -146,9 +148,23 @@ class JdbcListenerPositionsTest {
     }
 
     @Test
+    void theSameHoldsForTheListsOfTenants(@TempDir Path directory) {
+        new ApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(TenantsAutoConfiguration.class))
+                .withPropertyValues(
+                        "tallystick.tenants=true",
+                        "tallystick.development=true",
+                        "tallystick.listen=127.0.0.1:0",
+                        "tallystick.directory=" + directory)
+                .withBean(DataSource.class, () -> pool)
+                .withBean(JtaTransactionManager.class, () -> manager)
+                .run(context -> assertThat(context).getFailure().hasMessageContaining("make a plain pool the primary"));
+    }
+
+    @Test
     void aPlainPoolServesListsAlsoWhileItIsAway() {
-        TransactionManagers.requirePlainPool(database, beans);
-        TransactionManagers.requirePlainPool(new DriverManagerDataSource("jdbc:away"), beans);
+        TransactionManagers.requirePlainPool(database, beans, "");
+        TransactionManagers.requirePlainPool(new DriverManagerDataSource("jdbc:away"), beans, "");
     }
 
     private void assertWrittenOnce(DataSource source, Runnable writing) {
