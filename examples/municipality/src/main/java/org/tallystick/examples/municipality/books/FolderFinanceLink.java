@@ -5,6 +5,9 @@ import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
+import static java.nio.file.attribute.PosixFilePermission.GROUP_EXECUTE;
+import static java.nio.file.attribute.PosixFilePermission.GROUP_READ;
+import static java.nio.file.attribute.PosixFilePermission.GROUP_WRITE;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,15 +20,22 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.tallystick.examples.municipality.TownDisk;
 import org.tallystick.examples.municipality.books.LinkFault.Kind;
 import org.tallystick.model.Bytes;
@@ -39,6 +49,7 @@ import tools.jackson.databind.JsonNode;
  * and hold for a node that is restored or replaced.
  */
 final class FolderFinanceLink implements FinanceLink {
+    private static final Logger LOG = LoggerFactory.getLogger(FolderFinanceLink.class);
     private static final String JSON = ".json";
     private static final int MAX_REPORT_BYTES = 16 << 10;
     private static final int MAX_LISTED = 10_000;
@@ -99,10 +110,13 @@ final class FolderFinanceLink implements FinanceLink {
         Path mark = made(own.resolve("delivered")).resolve(parcel.key());
         if (!exists(mark)) {
             write(made(hidden).resolve("entry.json"), LinkJson.writeIndented(parcel.entry()));
+            share(hidden.resolve("entry.json"));
             observer.accept(Moment.HALF_WRITTEN);
             for (Map.Entry<String, Bytes> file : parcel.files().entrySet()) {
                 write(hidden.resolve(file.getKey()), file.getValue().toArray());
+                share(hidden.resolve(file.getKey()));
             }
+            share(hidden);
             TownDisk.syncNames(hidden);
             TownDisk.syncNames(hidden.getParent());
             observer.accept(Moment.WRITTEN);
@@ -167,8 +181,10 @@ final class FolderFinanceLink implements FinanceLink {
         requireMounted();
         try {
             Path hidden = made(own).resolve("answer");
+            share(made(answered));
             for (Answer answer : answers) {
                 write(hidden, LinkJson.write(answer));
+                share(hidden);
                 Files.move(hidden, made(answered).resolve(fileNameOf(answer)), ATOMIC_MOVE);
             }
             TownDisk.syncNames(made(answered));
@@ -182,6 +198,25 @@ final class FolderFinanceLink implements FinanceLink {
 
     private Path fileNameOf(Answer answer) {
         return lastRead.computeIfAbsent(answer.id(), id -> Path.of(id + JSON));
+    }
+
+    /** Opens a file or directory to the group of {@code outgoing} as far as that is open; the program's umask shuts the receiver out. */
+    private void share(Path path) {
+        try {
+            PosixFileAttributes model = Files.readAttributes(outgoing, PosixFileAttributes.class);
+            PosixFileAttributeView view =
+                    Files.getFileAttributeView(path, PosixFileAttributeView.class, NOFOLLOW_LINKS);
+            PosixFileAttributes now = view.readAttributes();
+            Set<PosixFilePermission> rights = new HashSet<>(model.permissions());
+            rights.retainAll(now.isDirectory() ? Set.of(GROUP_READ, GROUP_WRITE, GROUP_EXECUTE) : Set.of(GROUP_READ));
+            if (!rights.isEmpty()) {
+                view.setGroup(model.group()); // first, so that no other group gets the rights
+                rights.addAll(now.permissions());
+                view.setPermissions(rights);
+            }
+        } catch (IOException | UnsupportedOperationException e) {
+            LOG.debug("the rights of {} stay as they are, as on a share whose server sets them", path, e);
+        }
     }
 
     /** The node never makes these two, so it never fills the empty directory under a share that is not mounted. */

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -87,6 +88,29 @@ class FolderFinanceLinkTest {
         }
         consume();
         assertThat(taken).containsExactly(key(1));
+    }
+
+    /** The program's umask leaves new files to the node's own user. */
+    @Test
+    @EnabledOnOs({OS.LINUX, OS.MAC})
+    void theGroupOfOutgoingCanReadAndRemoveEntriesAndAnswers() throws Exception {
+        Files.setPosixFilePermissions(folder.resolve("outgoing"), PosixFilePermissions.fromString("rwxrwx---"));
+
+        link().deliver(numbered(1));
+        link().answer(List.of(new Answer("b-1", ReportOutcome.NOTED)));
+
+        Path parcel = folder.resolve("outgoing").resolve(key(1));
+        for (Path directory : List.of(parcel, folder.resolve("answered"))) {
+            assertThat(modeOf(directory)).startsWith("rwxrwx");
+        }
+        for (Path file : List.of(
+                parcel.resolve("entry.json"), parcel.resolve("invoice.xml"), folder.resolve("answered/b-1.json"))) {
+            assertThat(modeOf(file)).startsWith("rw-r");
+        }
+    }
+
+    private static String modeOf(Path file) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
     }
 
     @Test
