@@ -334,8 +334,13 @@ public final class ContractCodec {
 
     /** The outcome of a call that this contract reverts with one of its reasons. */
     public Outcome.Reverted reverted(Reason reason) {
-        ContractRevert revert = encode(new ContractRevert(reason));
+        ContractRevert revert = revert(reason);
         return new Outcome.Reverted(id, revert.code(), revert.values());
+    }
+
+    /** The revert with one of this contract's reasons, for a check that runs outside its calls and queries. */
+    public ContractRevert revert(Reason reason) {
+        return encode(new ContractRevert(reason));
     }
 
     ContractRevert encode(ContractRevert revert) {

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Membership;
 import org.tallystick.contract.StateReader;
@@ -109,23 +108,30 @@ public final class MembersState {
         }
     }
 
-    /**
-     * Reverts with {@link MembersContract.ConfusableName} if a new name of a seat looks like a member's, but is another. That member
-     * would pass for the seat's holder, and could not be removed while the seat lasts.
-     */
-    public static void requireClearNames(CallContext governors, LedgerConfig before, LedgerConfig after)
+    /** Reverts with {@link MembersContract.ConfusableName} if there is a {@link #confusableMember}. */
+    public static void requireClearNames(StateReader state, LedgerConfig before, LedgerConfig after)
             throws ContractRevert {
+        Optional<String> member = confusableMember(state, before, after);
+        if (member.isPresent()) {
+            throw TABLES.codec().revert(new MembersContract.ConfusableName(member.get()));
+        }
+    }
+
+    /**
+     * A member whose name looks like the new name of a seat, but is another. That member would pass for the seat's holder, and could
+     * not be removed while the seat lasts.
+     */
+    public static Optional<String> confusableMember(StateReader state, LedgerConfig before, LedgerConfig after) {
         List<String> added = namesOfSeats(after);
         added.removeAll(namesOfSeats(before));
-        for (String seat : added) {
-            boolean isConfusable = directory(governors).organisations().stream()
-                    .map(Directory.Organisation::name)
-                    .anyMatch(member -> !member.equals(seat) && Names.lookAlike(member, seat));
-            if (isConfusable) {
-                // This call reverts, in the form that a caller in another contract needs.
-                TABLES.execute(new MembersContract.AdmitOrganisation(seat), governors);
-            }
+        if (added.isEmpty()) {
+            return Optional.empty(); // most proposals need not pay for reading the directory
         }
+        return directory(state).organisations().stream()
+                .map(Directory.Organisation::name)
+                .filter(member ->
+                        added.stream().anyMatch(seat -> !seat.equals(member) && Names.lookAlike(seat, member)))
+                .findFirst();
     }
 
     /** The names of the validators and the governors, in a list that the caller may change. */

@@ -29,6 +29,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.PublicKey;
+import org.tallystick.model.SafeText;
 import org.tallystick.model.SignatureScheme;
 import org.tallystick.spi.consensus.EpochInfo;
 
@@ -98,6 +99,12 @@ public final class RecoveryBlock {
                     "too few of its validators have admitted nodes; name fewer, and add the others afterwards");
         } catch (IllegalArgumentException e) {
             return Optional.of("the engine does not support its configuration: " + e.getMessage());
+        }
+        Optional<String> confusable =
+                MembersState.confusableMember(head.of(MembersContract.ID), now, statement.config());
+        if (confusable.isPresent()) {
+            return Optional.of("a new validator or governor has a name that only looks like that of the member "
+                    + SafeText.quote(confusable.get()) + "; give it exactly that name, or a different one");
         }
         boolean good =
                 certificate.isGood(head.header().chainId(), now.governance().get(), verifier);

@@ -2,6 +2,7 @@ package org.tallystick.internal.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -23,6 +24,8 @@ import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.Validator;
 import org.tallystick.spi.consensus.FinalityVerifier;
 import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.MockVerifier;
@@ -107,6 +110,43 @@ class RecoveryBlockTest {
         RecoveryStatement careless = new RecoveryStatement(0, head.hash(), statement.timestamp(), ungoverned);
         assertThat(objection(signed(careless, 0, 2), 0, ANY))
                 .hasValueSatisfying(reason -> assertThat(reason).contains("has no governors"));
+    }
+
+    @Test
+    void itIsRefusedWhenANewSeatsNameOnlyLooksLikeAMembers() {
+        Validator founder = new Validator(
+                "delft",
+                MockSigner.numbered(1).publicKey(),
+                new NodeId(MockSigner.numbered(2).publicKey()));
+        Genesis closed = Genesis.builder("towns", "solo", Instant.EPOCH)
+                .validator(founder)
+                .governance(genesis.governance().orElseThrow())
+                .closedNetwork()
+                .build();
+
+        assertThat(objectionToSuccessor(closed, "De1ft"))
+                .hasValueSatisfying(reason -> assertThat(reason).contains("that of the member \"delft\""));
+        assertThat(objectionToSuccessor(closed, "delft")).isEmpty();
+        assertThat(objectionToSuccessor(closed, "gouda")).isEmpty();
+    }
+
+    /** The objection to a recovery that gives the only validator's node another key and this name. */
+    private static Optional<String> objectionToSuccessor(Genesis closed, String name) {
+        Hash chain = GenesisCodec.chainId(closed);
+        BlockState first =
+                FinalChain.open(new InMemoryStorage().open(chain, 1), closed).head();
+        Validator successor = new Validator(
+                name,
+                MockSigner.numbered(3).publicKey(),
+                closed.validators().get(0).node());
+        RecoveryStatement said =
+                new RecoveryStatement(0, first.hash(), 1, closed.config().next(List.of(successor)));
+        RecoveryCertificate certificate = RecoveryCertificate.of(
+                said,
+                IntStream.range(0, 2)
+                        .mapToObj(i -> RecoveryCertificate.sign(said, chain, MockSigner.numbered(FIRST_KEY + i)))
+                        .toList());
+        return RecoveryBlock.objection(certificate, first, 0, closed, ANY, new MockVerifier());
     }
 
     @Test
