@@ -27,6 +27,7 @@ record ClientTables(
         StateMap<Hash, String> names,
         StateMap<Hash, Bytes> offers,
         StateMap<EpochKey, Epoch> epochs) {
+    private static final String FREEZE = "freeze";
 
     Optional<Client> find(StateReader state, String ledger) {
         return clients.get(state, new ClientKey(ledger));
@@ -69,6 +70,12 @@ record ClientTables(
                         client.latest(),
                         client.trustedUntil(),
                         true));
+        context.noteAct(FREEZE, Bytes.utf8(ledger));
         context.emit(new Frozen(ledger, forked));
+    }
+
+    /** Those who approved a registration before a freeze did not know its cause. */
+    void requireNoLaterFreeze(CallContext context, String ledger) throws ContractRevert {
+        context.requireNotOvertaken(FREEZE, Bytes.utf8(ledger));
     }
 }

@@ -107,6 +107,20 @@ public interface CallContext extends StateReader {
     /** The order of which this call is a part; empty unless the sender is an office, so also for the governors. */
     Optional<ApprovedOrder> order();
 
+    /**
+     * Notes that this call does something that no older order or proposal may undo. Keeps one row for each kind and subject.
+     *
+     * @param kind such as {@code "block"}
+     * @param subject what it is done to, such as the {@link StateMap#stateKey} of a row
+     */
+    void noteAct(String kind, Bytes subject);
+
+    /**
+     * Reverts with the code {@code overtaken} if this call is part of an order or proposal, and such an act was {@linkplain #noteAct
+     * noted} in or after the block in which that was prepared. Its own acts do not count.
+     */
+    void requireNotOvertaken(String kind, Bytes subject) throws ContractRevert;
+
     /** Emits an event, a record of the contract. */
     void emit(Event event);
 

@@ -1,6 +1,7 @@
 package org.tallystick.bridge;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -14,8 +15,12 @@ import org.tallystick.bridge.BridgeContract.EpochOf;
 import org.tallystick.bridge.BridgeContract.Fault;
 import org.tallystick.bridge.BridgeContract.ReportFork;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.EncodedCall;
 import org.tallystick.contract.Proven;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.Proposal;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.proof.Proof;
@@ -145,6 +150,32 @@ class ClientRulesTest extends BridgeBench {
         report(0, delft.proveLastBlock(0));
 
         assertThat(client().frozen()).isTrue();
+    }
+
+    @Test
+    void aRegistrationThatWasProposedBeforeAForkDoesNotEndTheFreeze() throws Exception {
+        Hash checkpoint = bench.call(
+                relay, new BridgeContract.OfferCheckpoint(delft.checkpoint().toBytes()));
+        BridgeContract.Register register =
+                new BridgeContract.Register("delft", checkpoint, bench.now(), Duration.ofDays(1));
+        AccountId governor = bench.query(new GovernanceContract.Status())
+                .governance()
+                .governors()
+                .get(0)
+                .account();
+        List<EncodedCall> calls = List.of(EncodedCall.of(new BridgeContract().codec(), register));
+        Proposal waiting = Proposal.of(0, bench.now().plusSeconds(600), calls).from(bench.nextHeight() + 1);
+        Hash id = bench.call(governor, new GovernanceContract.Propose(waiting));
+        ForeignLedger fork = delft.fork();
+        report(0, delft.emit(letter(1)).proof(), fork.emit(letter(2)).proof());
+
+        assertThatThrownBy(() -> bench.call(relay, new GovernanceContract.Execute(governor, id)))
+                .isInstanceOfSatisfying(
+                        ContractRevert.class,
+                        revert -> assertThat(revert.code()).isEqualTo("overtaken"));
+
+        bench.decide(register);
+        assertThat(client().frozen()).isFalse();
     }
 
     @Test

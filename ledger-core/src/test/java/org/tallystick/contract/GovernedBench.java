@@ -8,6 +8,7 @@ import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
@@ -70,6 +71,12 @@ public abstract class GovernedBench {
     /** The call that grants a role without a limit of time or amount. */
     protected static Call<?> role(String role, AccountId holder, String scope) {
         return new AccessContract.Grant(new AccessContract.Holder(role, holder, scope), AccessContract.Terms.UNLIMITED);
+    }
+
+    /** Sends the step of an order that has waited, and expects it to fail because of a later act. */
+    protected final void assertOvertaken(AccountId runner, ApprovalsContract.Run step) throws ContractRevert {
+        assertThat(bench.call(runner, step).failure().map(ApprovalsContract.StepFailure::code))
+                .contains("overtaken");
     }
 
     protected static void assertReverts(Reason expected, ThrowingCallable call) {

@@ -15,6 +15,7 @@ import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.internal.contract.Acts;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.internal.text.Names;
 import org.tallystick.model.AccountId;
@@ -50,6 +51,8 @@ public final class AccessContract extends RecordContract {
 
     /** How many holders one answer lists. */
     public static final int MAX_HOLDERS = 100;
+
+    private static final String ROLE_CHANGE = "role";
 
     /**
      * A role of an account.
@@ -174,7 +177,10 @@ public final class AccessContract extends RecordContract {
     @Label(in = "nl", value = "Leg {veto.contract} stil tot {halt.until}. Reden: {halt.reason}.")
     public record Stop(Veto veto, Halt halt) implements Call<Void> {}
 
-    /** Takes back all requests of an organisation for a contract; from one of its stoppers, or the governors. */
+    /**
+     * Takes back the requests of an organisation for a contract; from one of its stoppers, or the governors. In a proposal or order
+     * it leaves those that a present stopper has made since that was prepared.
+     */
     @Label(in = "en", value = "End the stop of {veto.contract} by \"{veto.organisation}\".")
     @Label(in = "nl", value = "Hef de stop van {veto.contract} door \"{veto.organisation}\" op.")
     public record Resume(Veto veto) implements Call<Void> {}
@@ -298,17 +304,16 @@ public final class AccessContract extends RecordContract {
         act(GrantToGuest.class, (grant, context) -> grant(context, grant.holder(), grant.terms(), true));
         act(Revoke.class, (revoke, context) -> {
             requireAdmin(context, revoke.holder(), Amount.ZERO, context.timestamp());
+            if (holders.get(context, revoke.holder()).isPresent()) {
+                Acts.noteWithRank(context, ROLE_CHANGE, holders.stateKey(revoke.holder()));
+            }
             remove(context, revoke.holder());
         });
         act(
                 Renounce.class,
                 (renounce, context) ->
                         remove(context, new Holder(renounce.role(), context.sender(), renounce.scope())));
-        act(SetAdminRole.class, (set, context) -> {
-            requireGovernors(context);
-            admins.put(context, new Role(set.role()), set.admin());
-            context.emit(new AdminRoleSet(set.role(), set.admin()));
-        });
+        act(SetAdminRole.class, this::setAdminRole);
         query(RequireRole.class, (ask, state) -> {
             requireRole(state, ask.account(), ask.role(), ask.scope(), ask.amount(), ask.at());
             return null;
@@ -345,6 +350,7 @@ public final class AccessContract extends RecordContract {
         if (holder.role().equals(ROOT) || holder.role().equals(STOPPER)) {
             requireGovernors(context); // else one admin could outrun a revocation, or speak for two organisations
         }
+        requireNoLaterChange(context, holder, terms);
         boolean ledgerHasMembers = ((SystemContext) context).hasCall(Genesis.MEMBERS_CONTRACT.name(), "");
         if (ledgerHasMembers) {
             RoleBasis basis =
@@ -353,6 +359,26 @@ public final class AccessContract extends RecordContract {
         }
         holders.put(context, holder, terms);
         context.emit(new Granted(holder, terms));
+    }
+
+    /** An old order or proposal brings back neither a role that was revoked, nor terms that were replaced. */
+    private void requireNoLaterChange(CallContext context, Holder holder, Terms terms) throws ContractRevert {
+        Optional<Terms> old = holders.get(context, holder);
+        if (!old.equals(Optional.of(terms))) {
+            Acts.requireNotOverruled(context, ROLE_CHANGE, holders.stateKey(holder));
+            old.ifPresent(replaced -> Acts.noteWithRank(context, ROLE_CHANGE, holders.stateKey(holder)));
+        }
+    }
+
+    private void setAdminRole(SetAdminRole call, CallContext context) throws ContractRevert {
+        requireGovernors(context);
+        Role role = new Role(call.role());
+        if (!admins.get(context, role).equals(Optional.of(call.admin()))) {
+            context.requireNotOvertaken(ROLE_CHANGE, admins.stateKey(role));
+            context.noteAct(ROLE_CHANGE, admins.stateKey(role));
+        }
+        admins.put(context, role, call.admin());
+        context.emit(new AdminRoleSet(call.role(), call.admin()));
     }
 
     private List<Held> holdersOf(HoldersOf ask, StateReader state) {

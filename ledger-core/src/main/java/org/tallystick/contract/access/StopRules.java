@@ -19,9 +19,11 @@ import org.tallystick.contract.access.AccessContract.Target;
 import org.tallystick.contract.access.AccessContract.UnknownCall;
 import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.internal.contract.Acts;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 
 /** The stop button of {@link AccessContract}: who may request a stop or take it back. {@link Stops} works out their effect. */
@@ -37,6 +39,7 @@ final class StopRules {
             Genesis.REGISTRY_CONTRACT.name());
 
     private static final String ANY_CALL = "";
+    private static final String STOP = "stop";
 
     private final AccessContract roles;
     private final StateMap<Target, StopRequests> requests;
@@ -69,6 +72,11 @@ final class StopRules {
                 request -> isStopper(context, request.account(), request.organisation()),
                 now);
         StopRequest added = new StopRequest(organisation, context.sender(), call.halt());
+        Bytes subject = subjectOf(contract, added);
+        if (standing.stream().anyMatch(request -> isCutShort(request, added))) {
+            context.requireNotOvertaken(STOP, subject);
+        }
+        context.noteAct(STOP, subject);
         setRequests(context, contract, Stops.with(standing, added));
         context.emit(new StopWanted(call.veto(), call.halt()));
     }
@@ -78,11 +86,33 @@ final class StopRules {
         String organisation = call.veto().organisation();
         requireStopper(context, organisation);
         requireCall(context, contract, ANY_CALL);
-        List<StopRequest> ofOthers = requestsFor(context, contract).stream()
-                .filter(request -> !request.organisation().equals(organisation))
+        List<StopRequest> staying = requestsFor(context, contract).stream()
+                .filter(request -> !request.organisation().equals(organisation) || isUnseen(context, contract, request))
                 .toList();
-        setRequests(context, contract, ofOthers);
-        context.emit(new StopEnded(call.veto()));
+        setRequests(context, contract, staying);
+        if (staying.stream().noneMatch(request -> request.organisation().equals(organisation))) {
+            context.emit(new StopEnded(call.veto()));
+        }
+    }
+
+    /**
+     * Whether a request outlasts a decided {@link Resume}, because it came after the proposal or order. That call does not revert, or
+     * one stopper could veto a proposal. A dismissed stopper's request never stays, or renewing it would defeat its dismissal.
+     */
+    private boolean isUnseen(CallContext context, String contract, StopRequest request) {
+        return Acts.isOvertaken(context, STOP, subjectOf(contract, request))
+                && isStopper(context, request.account(), request.organisation());
+    }
+
+    private static boolean isCutShort(StopRequest request, StopRequest by) {
+        return request.organisation().equals(by.organisation())
+                && request.halt().call().equals(by.halt().call())
+                && request.halt().until().isAfter(by.halt().until());
+    }
+
+    /** The names of contracts and calls have no slash. */
+    private static Bytes subjectOf(String contract, StopRequest request) {
+        return Bytes.utf8(contract + "/" + request.halt().call() + "/" + request.organisation());
     }
 
     List<StopRequest> requestsFor(StateReader state, String contract) {

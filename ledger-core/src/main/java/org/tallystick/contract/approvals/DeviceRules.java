@@ -33,6 +33,8 @@ import org.tallystick.model.Hash;
  */
 record DeviceRules(
         Enrolments enrolments, StateMap<Enrolment, Device> devices, StateMap<Enrolment, AccountId> vouchers) {
+    private static final String WITHDRAWAL = "withdrawal";
+
     void vouch(Vouch call, CallContext context) throws ContractRevert {
         VouchFor statement = context.accept(call.signed());
         String scope = statement.scope();
@@ -78,14 +80,18 @@ record DeviceRules(
         if (!context.sender().equals(GovernanceContract.ACCOUNT)) {
             throw new ContractRevert(new AppointmentNeedsGovernors());
         }
-        store(context, new Enrolment(call.scope(), call.device()), DeviceState.CONFIRMED, List.of());
+        Enrolment key = new Enrolment(call.scope(), call.device());
+        context.requireNotOvertaken(WITHDRAWAL, devices.stateKey(key));
+        store(context, key, DeviceState.CONFIRMED, List.of());
     }
 
     void withdraw(WithdrawDevice call, CallContext context) throws ContractRevert {
-        if (!context.sender().equals(GovernanceContract.ACCOUNT)) {
+        Enrolment key = new Enrolment(call.scope(), call.device());
+        if (context.sender().equals(GovernanceContract.ACCOUNT)) {
+            context.noteAct(WITHDRAWAL, devices.stateKey(key)); // not a registrar's, or it could veto a proposal
+        } else {
             Enrolments.requireRegistrar(context, call.scope());
         }
-        Enrolment key = new Enrolment(call.scope(), call.device());
         if (vouchers.get(context, key).isPresent() || devices.get(context, key).isPresent()) {
             vouchers.remove(context, key); // or it would go on counting through the device that vouches for it
             store(context, key, DeviceState.WITHDRAWN, List.of());

@@ -1,5 +1,6 @@
 package org.tallystick.contract.approvals;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +58,7 @@ record StepRules(OrderBook book, StateMap<StepOfOrder, StepFailure> failures) {
                 run.order(),
                 order.preparer().person(),
                 order.approver().orElseThrow().person());
-        StepResult result = attempt(system, approved, office, run.step());
+        StepResult result = attempt(system, approved, order.preparer().at(), office, run.step());
         book.advance(context, run, order, result.failure().isPresent());
         if (result.failure().isPresent()) {
             failures.put(
@@ -92,10 +93,12 @@ record StepRules(OrderBook book, StateMap<StepOfOrder, StepFailure> failures) {
         }
     }
 
-    private static StepResult attempt(SystemContext system, ApprovedOrder order, AccountId office, Step step)
+    private static StepResult attempt(
+            SystemContext system, ApprovedOrder order, Instant preparedAt, AccountId office, Step step)
             throws ContractRevert {
         try {
-            return new StepResult(system.inOrder(order, inner -> callAll(inner, office, step)), Optional.empty());
+            return new StepResult(
+                    system.inOrder(order, preparedAt, inner -> callAll(inner, office, step)), Optional.empty());
         } catch (ContractRevert revert) {
             if (isStop(revert)) {
                 throw revert;

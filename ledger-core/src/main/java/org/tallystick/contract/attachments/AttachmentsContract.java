@@ -27,6 +27,7 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.Directory;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.contract.Acts;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -61,6 +62,8 @@ public final class AttachmentsContract extends AttachmentRecords {
     public static final Duration DEPOSIT_TIME = Duration.ofMinutes(30);
 
     private static final String ADDRESSEE_TAG = "tallystick/addrs";
+    private static final String CLASS_CHANGE = "class";
+    private static final String HOLD = "hold for ";
     private static final int MAX_GRANTS = 32;
     private static final int MAX_HOLDS = 8;
     private static final int MAX_COUNTED_ORDERS = 100;
@@ -287,8 +290,17 @@ public final class AttachmentsContract extends AttachmentRecords {
             context.emit(new ClassTermShortened(dataClass, call.days()));
         }
         StoredClass next = new StoredClass(call.days(), call.callOffHours(), noOrderBefore, named, old.grants());
+        if (!next.equals(old)) {
+            changeClass(context, CLASS_CHANGE, dataClass);
+        }
         classes.put(context, dataClass, next);
         organisations.put(context, new Responsible(dataClass.organisation()), true);
+    }
+
+    /** An old order or proposal undoes no later change of the same kind. */
+    private void changeClass(CallContext context, String kind, DataClass dataClass) throws ContractRevert {
+        Acts.requireNotOverruled(context, kind, classes.stateKey(dataClass));
+        Acts.noteWithRank(context, kind, classes.stateKey(dataClass));
     }
 
     /** Lets the nodes that a call names check in, and returns each with its organisation. */
@@ -321,6 +333,9 @@ public final class AttachmentsContract extends AttachmentRecords {
         requireController(context, call.dataClass());
         StoredClass old = holders().stored(context, call.dataClass());
         ReadGrant added = call.grant();
+        if (!old.grants().contains(added)) {
+            changeClass(context, "reading by " + added.role() + " for " + added.purpose(), call.dataClass());
+        }
         List<ReadGrant> grants = new ArrayList<>(old.grants());
         grants.removeIf(
                 grant -> grant.role().equals(added.role()) && grant.purpose().equals(added.purpose()));
@@ -424,6 +439,10 @@ public final class AttachmentsContract extends AttachmentRecords {
         holds.remove(call.reference());
         if (call.frozen()) {
             holds.add(call.reference());
+            context.noteAct(HOLD + call.reference(), call.commitment().toBytes());
+        } else {
+            context.requireNotOvertaken(
+                    HOLD + call.reference(), call.commitment().toBytes());
         }
         require(holds.size() <= MAX_HOLDS, new OutOfBounds(MAX_HOLDS));
         entries().put(context, old.withHolds(holds));

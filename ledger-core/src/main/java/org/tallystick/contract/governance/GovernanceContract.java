@@ -22,6 +22,7 @@ import org.tallystick.contract.StateReader;
 import org.tallystick.contract.StateValue;
 import org.tallystick.internal.codec.ConfigCodec;
 import org.tallystick.internal.contract.ConfigChanges;
+import org.tallystick.internal.contract.Decision;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.ContractId;
@@ -297,6 +298,7 @@ public final class GovernanceContract extends RecordContract {
                 proposal::changes,
                 context); // only to check them
         drop(context, context.sender());
+        Decision.noteProposal(context);
         OpenProposal open = new OpenProposal(
                 context.transactionId(), proposal, List.of(context.sender()), List.of(), Optional.empty());
         context.emit(new Proposed(open.id()));
@@ -346,7 +348,7 @@ public final class GovernanceContract extends RecordContract {
         Readiness readiness = call.readiness();
         Candidate candidate = new Candidate(readiness.key(), readiness.node());
         require(isProposed(candidate, context), new NotExpected(readiness.key()));
-        require(isValid(readiness, context), new NotReady());
+        require(readiness.isValid(context), new NotReady());
         readyUntil.put(context, candidate, readiness.validUntil());
         context.emit(new CaughtUp(readiness.key()));
         for (OpenProposal open : GovernanceState.proposals(context)) {
@@ -368,15 +370,6 @@ public final class GovernanceContract extends RecordContract {
     /** The validators that must state that they are ready before a proposal can run. */
     private static List<Validator> newcomers(LedgerConfig inForce, Proposal proposal) {
         return ConfigChanges.newcomers(inForce, ConfigChanges.apply(inForce, proposal.changes()));
-    }
-
-    private static boolean isValid(Readiness readiness, CallContext context) {
-        Duration left = Duration.between(context.timestamp(), readiness.validUntil());
-        boolean isCurrent = !left.isNegative() && left.compareTo(Readiness.MAX_VALIDITY) <= 0;
-        boolean namesOwnBlock = context.blockHash(readiness.height()).equals(Optional.of(readiness.block()));
-        return isCurrent
-                && namesOwnBlock
-                && context.verify(readiness.key(), readiness.message(context.chainId()), readiness.signature());
     }
 
     private OpenProposal findOpen(AccountId proposer, Hash id, CallContext context) throws ContractRevert {
@@ -454,7 +447,7 @@ public final class GovernanceContract extends RecordContract {
 
     private void execute(OpenProposal open, CallContext context) throws ContractRevert {
         LedgerConfig inForce = GovernanceState.storedInForce(context, context.height());
-        ((SystemContext) context).callAll(open.proposal().calls(), open.approvals());
+        ((SystemContext) context).callAll(open.proposal().calls(), Decision.on(open, open.approvals(), context));
         drop(context, open.proposer());
         context.emit(new Executed(open.id()));
         LedgerConfig next = decidedWithPowers(context);

@@ -31,11 +31,14 @@ public final class GovernanceState {
     private static final int PROPOSALS_TABLE =
             TABLES.proposals.stateKey(GovernanceContract.ACCOUNT).get(0);
 
+    /** Here it holds only the time of each governor's last proposal. */
+    private static final int LIBRARY_TABLE = 0;
+
     private GovernanceState() {}
 
-    /** Whether a key of the contract is that of an open proposal, which one governor can change with every block. */
+    /** Whether a key of the contract is that of an open proposal or of its time, which one governor can change with every block. */
     public static boolean isProposal(Bytes key) {
-        return key.get(0) == PROPOSALS_TABLE;
+        return key.get(0) == PROPOSALS_TABLE || key.get(0) == LIBRARY_TABLE;
     }
 
     /** The state that a genesis gives the contract. */

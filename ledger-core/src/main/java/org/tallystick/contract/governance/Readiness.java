@@ -2,7 +2,9 @@ package org.tallystick.contract.governance;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.contract.CallContext;
 import org.tallystick.crypto.Signer;
 import org.tallystick.crypto.SigningDomain;
 import org.tallystick.model.Bytes;
@@ -60,5 +62,12 @@ public record Readiness(
                 .hash(block)
                 .u64(validUntil.toEpochMilli());
         return Bytes.wrap(SigningDomain.READINESS.message(chainId, content.toArray()));
+    }
+
+    boolean isValid(CallContext context) {
+        Duration left = Duration.between(context.timestamp(), validUntil);
+        boolean isCurrent = !left.isNegative() && left.compareTo(MAX_VALIDITY) <= 0;
+        boolean namesOwnBlock = context.blockHash(height).equals(Optional.of(block));
+        return isCurrent && namesOwnBlock && context.verify(key, message(context.chainId()), signature);
     }
 }

@@ -24,10 +24,12 @@ import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.Directory.Organisation;
+import org.tallystick.internal.contract.Acts;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.internal.text.Names;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
@@ -57,6 +59,9 @@ public final class MembersContract extends QuotaRecords {
 
     private static final int MAX_ORGANISATIONS = 400;
     private static final int MAX_NODES_EACH = 32;
+    private static final String ORGANISATION_REMOVED = "organisation removed";
+    private static final String NODE_REMOVED = "node removed";
+    private static final String ACCOUNT_REMOVED = "account removed";
 
     /** Admits an organisation, without nodes and accounts. Nothing changes if it is a member. */
     @Label(in = "en", value = "Admit the organisation {name}.")
@@ -252,6 +257,7 @@ public final class MembersContract extends QuotaRecords {
         Directory all = MembersState.directory(context);
         if (all.find(call.name()).isEmpty()) {
             requireNoNameOfASeat((SystemContext) context, call.name());
+            Acts.requireNotOverruled(context, ORGANISATION_REMOVED, Bytes.utf8(call.name()));
         }
         Directory next = all.admit(call.name());
         for (Organisation member : next.organisations()) {
@@ -281,6 +287,7 @@ public final class MembersContract extends QuotaRecords {
         Organisation leaving = find(all, call.name());
         requireNoSeat((SystemContext) context, leaving);
         names.remove(context, leaving.number());
+        Acts.noteWithRank(context, ORGANISATION_REMOVED, Bytes.utf8(call.name()));
         shrink((SystemContext) context, all.remove(call.name()));
         context.emit(new OrganisationChanged(call.name(), false));
     }
@@ -306,7 +313,11 @@ public final class MembersContract extends QuotaRecords {
         Directory all = MembersState.directory(context);
         requireGatekeeper(context, find(all, name).name());
         Optional<String> owner = all.organisationOf(node);
+        if (!owner.equals(Optional.of(name))) {
+            Acts.requireNotOverruled(context, NODE_REMOVED, node.key().encoded());
+        }
         if (isTakenOver(context, owner, name)) {
+            Acts.noteWithRank(context, NODE_REMOVED, node.key().encoded());
             all = all.withoutNode(owner.get(), node);
             context.emit(new NodeChanged(owner.get(), node, false));
         } else {
@@ -331,6 +342,7 @@ public final class MembersContract extends QuotaRecords {
         requireGatekeeper(context, find(all, name).name());
         requireOwn(context, all.organisationOf(call.node()), name);
         shrink((SystemContext) context, all.withoutNode(name, call.node()));
+        Acts.noteWithRank(context, NODE_REMOVED, call.node().key().encoded());
         context.emit(new NodeChanged(name, call.node(), false));
     }
 
@@ -340,6 +352,9 @@ public final class MembersContract extends QuotaRecords {
         Organisation organisation = find(MembersState.directory(context), name);
         requireGatekeeper(context, name);
         Membership before = MembersState.membership(context, account);
+        if (!before.organisation().equals(Optional.of(name))) {
+            Acts.requireNotOverruled(context, ACCOUNT_REMOVED, accounts.stateKey(account));
+        }
         if (isTakenOver(context, before.organisation(), name)) {
             removeAccount(new RemoveAccount(before.organisation().get(), account), context);
             before = MembersState.membership(context, account);
@@ -386,6 +401,7 @@ public final class MembersContract extends QuotaRecords {
         }
         removals.put(context, account, before.removals() + 1); // this ends its roles
         accounts.remove(context, account);
+        Acts.noteWithRank(context, ACCOUNT_REMOVED, accounts.stateKey(account));
         context.emit(new AccountChanged(name, account, false));
     }
 

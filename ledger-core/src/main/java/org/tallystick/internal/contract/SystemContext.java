@@ -1,6 +1,8 @@
 package org.tallystick.internal.contract;
 
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.EncodedCall;
@@ -31,10 +33,9 @@ public interface SystemContext extends CallContext {
     /**
      * Makes calls with the governors as their sender; for the contract {@code governance}.
      *
-     * @param approvers the governors that approve the calls, the proposer first
      * @throws ContractRevert when one reverts; none has an effect then
      */
-    void callAll(List<EncodedCall> calls, List<AccountId> approvers) throws ContractRevert;
+    void callAll(List<EncodedCall> calls, Decision decision) throws ContractRevert;
 
     /** An account's balance of the ledger's own token; only with an economy. Metered. */
     Amount tokenBalance(AccountId account);
@@ -73,7 +74,7 @@ public interface SystemContext extends CallContext {
      *
      * @throws ContractRevert when they do; they leave neither changes nor events then
      */
-    List<Bytes> inOrder(ApprovedOrder order, Calls calls) throws ContractRevert;
+    List<Bytes> inOrder(ApprovedOrder order, Instant preparedAt, Calls calls) throws ContractRevert;
 
     /** How many events this call has, with those of the calls that it has made. */
     int eventCount();
@@ -81,8 +82,26 @@ public interface SystemContext extends CallContext {
     /** The encoded calls that a contract's {@link DueQuery} lists at the block's time; none without such a query. */
     List<Bytes> dueCalls(ContractId contract) throws ContractRevert;
 
+    /** The order or proposal of which this call is a part. */
+    Optional<Decision> decision();
+
     /** The governors that approved the proposal of which this call is a part; none outside a proposal, and in a preview. */
-    List<AccountId> approvers();
+    default List<AccountId> approvers() {
+        return decision().map(Decision::approvers).orElse(List.of());
+    }
+
+    @Override
+    default void noteAct(String kind, Bytes subject) {
+        Acts.note(this, kind, subject);
+    }
+
+    @Override
+    default void requireNotOvertaken(String kind, Bytes subject) throws ContractRevert {
+        if (Acts.isOvertaken(this, kind, subject)) {
+            throw new ContractRevert(
+                    "overtaken", "this would undo what was done after it was prepared; prepare it again");
+        }
+    }
 
     /** The schema of each version that was ever in force, the oldest first; no bytes for one without records. Metered. */
     List<Bytes> schemasEverInForce(ContractId contract);

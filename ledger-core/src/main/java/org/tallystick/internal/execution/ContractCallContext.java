@@ -32,6 +32,7 @@ import org.tallystick.contract.group.Group;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersState;
 import org.tallystick.contract.staking.StakingContract;
+import org.tallystick.internal.contract.Decision;
 import org.tallystick.internal.contract.ReleaseRules;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.internal.state.HashedKey;
@@ -51,7 +52,6 @@ import org.tallystick.model.Transaction;
 
 /** The context of one call: metered access to the contract's own part of the state. For one thread and one call. */
 final class ContractCallContext implements SystemContext {
-
     private final ContractSet contracts;
     private final Hash id;
     private final Transaction transaction;
@@ -65,7 +65,7 @@ final class ContractCallContext implements SystemContext {
     private final StateKeys.Hasher keys;
     private final List<ContractEvent> events;
     private HashedKey last; // what a contract writes it has mostly just read
-    private List<AccountId> approvers = List.of();
+    private Optional<Decision> decision = Optional.empty(); // present in the context that makes its calls
     private boolean isMadeForAttachment;
     private Optional<ApprovedOrder> stepOf = Optional.empty(); // present in the context that makes a step's calls
     private Throwable trouble; // which other nodes need not meet
@@ -119,8 +119,8 @@ final class ContractCallContext implements SystemContext {
     }
 
     @Override
-    public List<AccountId> approvers() {
-        return caller.map(ContractCallContext::approvers).orElse(approvers);
+    public Optional<Decision> decision() {
+        return caller.flatMap(outer -> outer.decision.or(outer::decision));
     }
 
     @Override
@@ -135,11 +135,11 @@ final class ContractCallContext implements SystemContext {
     }
 
     @Override
-    public void callAll(List<EncodedCall> calls, List<AccountId> approving) throws ContractRevert {
+    public void callAll(List<EncodedCall> calls, Decision on) throws ContractRevert {
         if (!contract.equals(GovernanceContract.ID) || caller.isPresent()) {
             throw new IllegalStateException("only the contract " + GovernanceContract.ID + " calls others");
         }
-        approvers = approving;
+        decision = Optional.of(on);
         StateOverlay together = new StateOverlay(state);
         int announced = events.size();
         try {
@@ -199,13 +199,14 @@ final class ContractCallContext implements SystemContext {
     }
 
     @Override
-    public List<Bytes> inOrder(ApprovedOrder order, Calls calls) throws ContractRevert {
+    public List<Bytes> inOrder(ApprovedOrder order, Instant preparedAt, Calls calls) throws ContractRevert {
         if (!contract.equals(ApprovalsContract.ID) || caller.isPresent()) {
             throw new IllegalStateException("only the contract " + ApprovalsContract.ID + " carries out orders");
         }
         StateOverlay together = new StateOverlay(state);
         ContractCallContext step = new ContractCallContext(this, contract, together, sender, new ArrayList<>());
         step.stepOf = Optional.of(order);
+        step.decision = Optional.of(new Decision(order.id(), preparedAt, List.of()));
         List<Bytes> answers = calls.make(step);
         state.merge(together);
         events.addAll(step.events);

@@ -14,16 +14,17 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractRevert;
-import org.tallystick.contract.EncodedCall;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.fees.FeesContract;
 import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.brake.Brake;
 import org.tallystick.internal.brake.BrakeLimits;
 import org.tallystick.internal.codec.EncodedReceipts;
 import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.contract.Decision;
 import org.tallystick.internal.execution.FeeRules.Charge;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
@@ -261,7 +262,7 @@ public final class Execution {
      * @param state that after the block, which does not change meanwhile
      */
     public static Map<HashedKey, Optional<Bytes>> dryRun(
-            ContractSet contracts, BlockState block, StateReads state, Instant time, List<EncodedCall> calls)
+            ContractSet contracts, BlockState block, StateReads state, Instant time, Proposal proposal)
             throws ContractRevert {
         Transaction body = Transaction.builder(block.header().chainId(), GovernanceContract.ACCOUNT)
                 .place(0, 0)
@@ -273,8 +274,10 @@ public final class Execution {
                 new ResourceMeter(block.epochInfo().config().parameters().maxResourceLimit());
         ContractCallContext context = new ContractCallContext(
                 contracts, Hash.ZERO, body, block, time.toEpochMilli(), own, meter, new StateKeys.Hasher());
+        Decision decision =
+                Decision.inPreview(proposal, time, new ContractStateReader(contracts, GovernanceContract.ID, own::get));
         return Brake.forQuery().run(() -> {
-            context.callAll(calls, List.of());
+            context.callAll(proposal.calls(), decision);
             return own.changes();
         });
     }

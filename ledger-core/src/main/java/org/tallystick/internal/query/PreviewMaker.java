@@ -64,7 +64,7 @@ final class PreviewMaker {
             validators = Optional.of(proposal.changes())
                     .filter(all -> !all.isEmpty())
                     .map(all -> MembershipPreview.of(config, all));
-            for (var change : Execution.dryRun(contracts, view.head(), view::state, time, proposal.calls())
+            for (var change : Execution.dryRun(contracts, view.head(), view::state, time, proposal)
                     .entrySet()) {
                 describe(change.getKey(), change.getValue(), changes);
             }

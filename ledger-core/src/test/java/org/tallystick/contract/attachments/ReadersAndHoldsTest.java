@@ -3,6 +3,7 @@ package org.tallystick.contract.attachments;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -12,6 +13,8 @@ import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.Deposit.DepositTerms;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.access.AccessContract.MissingRole;
+import org.tallystick.contract.approvals.ApprovalsContract.Office;
+import org.tallystick.contract.approvals.ApprovalsContract.Run;
 import org.tallystick.contract.attachments.AttachmentRecords.AllowReading;
 import org.tallystick.contract.attachments.AttachmentRecords.AlreadyErased;
 import org.tallystick.contract.attachments.AttachmentRecords.Expire;
@@ -21,6 +24,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.ReadGrant;
 import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.contract.attachments.AttachmentRecords.RequireReader;
 import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
+import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.attachments.AttachmentRecords.SetHold;
 import org.tallystick.contract.attachments.AttachmentRecords.UnderLegalHold;
 import org.tallystick.model.AccountId;
@@ -132,5 +136,38 @@ class ReadersAndHoldsTest extends RegisterBench {
 
         assertThat(entry(note).holds()).hasSize(MAX_HOLDS).doesNotHaveDuplicates();
         assertReverts(new OutOfBounds(MAX_HOLDS), court, new SetHold(note, "another case", true));
+    }
+
+    private Office officeWith(String role) {
+        Office office = new Office("lawyer", "town");
+        bench.grant(bench.admit(office.account(), "town"), role, "town");
+        return office;
+    }
+
+    @Test
+    void anOldOrderLiftsNoLaterHold() throws ContractRevert {
+        Hash note = register(NOTES);
+        Office lawyers = officeWith(AttachmentsContract.LEGAL_HOLD);
+        Run waiting = bench.approve(lawyers, new SetHold(note, "case 1", false));
+        bench.call(court, new SetHold(note, "case 1", true));
+
+        assertOvertaken(parent, waiting);
+
+        bench.order(lawyers, new SetHold(note, "case 1", false));
+        assertThat(entry(note).holds()).isEmpty();
+    }
+
+    @Test
+    void anOldOrderBringsBackNeitherAReaderNorAHolder() throws ContractRevert {
+        Office controllers = officeWith(AttachmentsContract.CONTROLLER);
+        AllowReading reading = allow("clerk", "audit", TERM);
+        bench.call(officer, reading);
+        Run allowing = bench.approve(controllers, reading);
+        Run naming = bench.approve(controllers, new SetClass(NOTES, 9, 0, List.of(key("town"), key("archive"))));
+        bench.call(officer, allow("clerk", "audit", Duration.ZERO));
+        bench.call(officer, new SetClass(NOTES, 9, 0, List.of(key("town"), key("neighbour"))));
+
+        assertOvertaken(parent, allowing);
+        assertOvertaken(parent, naming);
     }
 }

@@ -15,6 +15,7 @@ import org.tallystick.contract.Deposit.DepositTerms;
 import org.tallystick.contract.GovernedBench;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.attachments.AttachmentRecords.CheckIn;
 import org.tallystick.contract.attachments.AttachmentRecords.Confirm;
 import org.tallystick.contract.attachments.AttachmentRecords.DutiesOf;
@@ -44,7 +45,12 @@ abstract class RegisterBench extends GovernedBench {
     static final String KIND = "Bill";
 
     private static final RecordContract[] CONTRACTS = {
-        new AttachmentsContract(), new AccessContract(), new MembersContract(), new BillDesk(), new NoteDesk()
+        new AttachmentsContract(),
+        new AccessContract(),
+        new MembersContract(),
+        new ApprovalsContract(),
+        new BillDesk(),
+        new NoteDesk()
     };
 
     /** A controller of the town. */
@@ -57,7 +63,12 @@ abstract class RegisterBench extends GovernedBench {
     final AccountId parent = account("parent");
 
     RegisterBench() {
-        super(founding("town", "archive").closedNetwork().contract(AttachmentsContract.ID, 1), CONTRACTS);
+        super(
+                founding("town", "archive")
+                        .closedNetwork()
+                        .contract(AttachmentsContract.ID, 1)
+                        .contract(ApprovalsContract.ID, 1),
+                CONTRACTS);
     }
 
     @BeforeEach

@@ -20,7 +20,6 @@ import org.tallystick.contract.approvals.ApprovalsContract.Office;
 import org.tallystick.contract.approvals.ApprovalsContract.Prepare;
 import org.tallystick.contract.approvals.ApprovalsContract.PrepareOrder;
 import org.tallystick.contract.approvals.ApprovalsContract.Step;
-import org.tallystick.contract.approvals.ApprovalsContract.StepResult;
 import org.tallystick.contract.approvals.DeviceRecords.AppointDevice;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.Proposal;
@@ -72,8 +71,8 @@ final class BenchAuthority {
         }
     }
 
-    /** Prepares, approves and runs an order of one step. */
-    StepResult order(Office office, List<Call<?>> calls) throws ContractRevert {
+    /** Prepares and approves an order of one step. */
+    ApprovalsContract.Run approve(Office office, List<Call<?>> calls) throws ContractRevert {
         List<Step> steps = List.of(Step.of(calls, contracts::codecOf));
         Hash hash = ApprovalsContract.hashOf(steps);
         AccountId relay = members.keeper();
@@ -91,7 +90,7 @@ final class BenchAuthority {
             ApproveOrder approval = new ApproveOrder(office, id, hash, number, end, Optional.empty());
             bench.call(relay, new Approve(bench.sign(approver, approval)));
         });
-        return bench.call(relay, ApprovalsContract.runsOf(id, steps).get(0));
+        return ApprovalsContract.runsOf(id, steps).get(0);
     }
 
     /** The governors are the registrar, so no account of the test gains a role. */

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.tallystick.bridge.BridgeContract;
+import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.RecordContract;
@@ -271,5 +272,17 @@ final class BenchContracts {
     /** Empty unless the test has given an instance of the contract, and that is made of records. */
     Optional<ContractCodec> codecOf(ContractId id) {
         return Optional.ofNullable(clients.get(id)).flatMap(Contract::asRecords).map(RecordContract::codec);
+    }
+
+    interface Decoding<T> {
+        T run() throws MalformedException;
+    }
+
+    static <T> T decoded(Decoding<T> decoding) {
+        try {
+            return decoding.run();
+        } catch (MalformedException e) {
+            throw new AssertionError("the test's classes cannot read what the contract has written", e);
+        }
     }
 }

@@ -1,5 +1,7 @@
 package org.tallystick.testkit;
 
+import static org.tallystick.testkit.BenchContracts.decoded;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,7 +15,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import org.tallystick.api.LedgerAttachments.OpenAttachment;
 import org.tallystick.bridge.BridgeContract;
-import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
@@ -342,12 +343,17 @@ public final class ContractBench {
 
     /** The same for several calls in one step, all or none. */
     public BatchContract.Answers orderAll(ApprovalsContract.Office office, Call<?>... calls) throws ContractRevert {
-        ApprovalsContract.StepResult result = authority.order(office, List.of(calls));
+        ApprovalsContract.StepResult result = call(members.keeper(), approve(office, calls));
         if (result.failure().isPresent()) {
             ApprovalsContract.StepFailure failure = result.failure().get();
             throw typed(failure.reverted(), failure.code()).inCall(failure.call());
         }
         return decoded(() -> new BatchContract.Answers(List.of(calls), contracts::codecOf, result.answers()));
+    }
+
+    /** Prepares and approves such an order, and lets it wait. Any account can send the answer within ten minutes. Takes no time. */
+    public ApprovalsContract.Run approve(ApprovalsContract.Office office, Call<?>... calls) throws ContractRevert {
+        return authority.approve(office, List.of(calls));
     }
 
     private Bytes call(AccountId sender, ContractId contract, Bytes call) throws ContractRevert {
@@ -412,18 +418,6 @@ public final class ContractBench {
                 ? new ContractRevert(decoded(() -> codec.get().reason(reverted)))
                 : new ContractRevert(reverted.code(), message);
         return reverted.call().isPresent() ? revert.inCall(reverted.call().getAsInt()) : revert;
-    }
-
-    private interface Decoding<T> {
-        T run() throws MalformedException;
-    }
-
-    private static <T> T decoded(Decoding<T> decoding) {
-        try {
-            return decoding.run();
-        } catch (MalformedException e) {
-            throw new AssertionError("the test's classes cannot read what the contract has written", e);
-        }
     }
 
     /** Signs a statement for a contract that takes it. */

@@ -36,6 +36,8 @@ import org.tallystick.model.Hash;
 
 /** The calls of {@link Agreement} for particulars, budgets and outside suppliers. */
 record PartyRules(AgreementTables tables) {
+    private static final String BUDGET = "budget";
+
     void publish(PublishParticulars call, CallContext context) throws ContractRevert {
         Party party = call.party();
         if (!context.sender().equals(GovernanceContract.ACCOUNT)) {
@@ -85,6 +87,8 @@ record PartyRules(AgreementTables tables) {
         require(isAtMost(call.maximum(), TermsForm.MAX_TOTAL), new WrongPrices());
         BudgetYear year = new BudgetYear(call.party(), call.year());
         YearBudget old = tables.budgets().get(context, year).orElse(WorkBook.NO_BUDGET);
+        context.requireNotOvertaken(BUDGET, tables.budgets().stateKey(year));
+        context.noteAct(BUDGET, tables.budgets().stateKey(year));
         Amount taken = old.reserved().plus(old.spent());
         require(isAtMost(taken, call.maximum()), new BelowAccepted(taken));
         tables.budgets().put(context, year, new YearBudget(call.maximum(), old.reserved(), old.spent()));

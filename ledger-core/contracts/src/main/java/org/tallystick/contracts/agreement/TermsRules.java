@@ -46,6 +46,8 @@ record TermsRules(AgreementTables tables, Signatories signatories, AmendmentChec
     /** The most open proposals of one party to another. */
     static final int MAX_PROPOSALS = 64;
 
+    private static final String DECLINE = "decline";
+
     void propose(ProposeTerms call, CallContext context) throws ContractRevert {
         AgreementTerms terms = call.terms();
         Signatories.requireOffice(context, call.by().host(), terms.maximum());
@@ -134,6 +136,8 @@ record TermsRules(AgreementTables tables, Signatories signatories, AmendmentChec
         TermsId id = new TermsId(call.agreement(), call.version());
         TermsVersion proposal = requireProposal(context, id, call.hash(), call.by());
         require(proposal.awaits(call.by()), new NoSuchProposal());
+        // The other party can propose the same terms again, and run an order from before the decline.
+        context.requireNotOvertaken(DECLINE, tables.versions().stateKey(id));
         if (!call.by().isOutside()) {
             Signatories.requireOffice(
                     context, call.by().name(), proposal.terms().maximum());
@@ -179,6 +183,7 @@ record TermsRules(AgreementTables tables, Signatories signatories, AmendmentChec
         TermsVersion declined = new TermsVersion(
                 proposal.terms(), proposal.hash(), TermsState.DECLINED, proposal.leaving(), proposal.consents());
         tables.versions().put(context, id, declined);
+        context.noteAct(DECLINE, tables.versions().stateKey(id));
         countProposal(context, proposal, -1);
         if (call.version() == 1) {
             putAgreement(context, call.agreement(), TermsState.DECLINED, 0, proposal.terms());

@@ -1,12 +1,8 @@
 package org.tallystick.contracts.entitlement;
 
-import java.time.Instant;
-import java.util.Optional;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.StateMap;
-import org.tallystick.contract.approvals.ApprovalsContract.Order;
-import org.tallystick.contract.approvals.ApprovalsContract.OrderOf;
 import org.tallystick.contracts.entitlement.SchemeRecords.Mandate;
 import org.tallystick.contracts.entitlement.SchemeRecords.Sum;
 import org.tallystick.model.Amount;
@@ -39,15 +35,6 @@ record Authority(StateMap<Mandate, Sum> mandates) {
         } else {
             issuer(context, scope, cents);
         }
-    }
-
-    /** Whether the order of the call was prepared in or before the block of a moment, and so without knowing what happened then. */
-    static boolean isOrderedBefore(CallContext context, Optional<Instant> moment) throws ContractRevert {
-        if (moment.isEmpty() || context.order().isEmpty()) {
-            return false;
-        }
-        Order order = context.query(new OrderOf(context.order().get().id())).orElseThrow();
-        return !order.preparer().at().isAfter(moment.get());
     }
 
     private static boolean isClerk(CallContext context, String scope) {

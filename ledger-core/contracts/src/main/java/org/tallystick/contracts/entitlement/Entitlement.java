@@ -1,6 +1,5 @@
 package org.tallystick.contracts.entitlement;
 
-import java.time.Instant;
 import org.tallystick.model.AccountId;
 
 /**
@@ -87,11 +86,7 @@ public final class Entitlement extends HolderRecords {
                 table("offsets", Payee.class, Boolean.class),
                 table("periods", PeriodId.class, Period.class),
                 lookup("payouts", PayoutId.class, Payout.class),
-                lookup("entries", EntryId.class, Payee.class),
-                lookup("lastBlocks", AccountId.class, Instant.class),
-                lookup("lastSuspensions", ShopId.class, Instant.class),
-                lookup("lastPauses", Scheme.class, Instant.class),
-                lookup("lastDismissals", Payee.class, Instant.class));
+                lookup("entries", EntryId.class, Payee.class));
     }
 
     private void registerSchemes(SchemeRules schemes, ShopRules shops) {

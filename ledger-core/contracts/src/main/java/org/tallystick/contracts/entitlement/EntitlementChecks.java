@@ -15,6 +15,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.State;
 import org.tallystick.contracts.entitlement.SchemeRecords.WrongMeasure;
 import org.tallystick.contracts.entitlement.SchemeRecords.WrongState;
 import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /** The checks and sums that the rules of {@link Entitlement} share. A check reverts the call when it fails. */
@@ -88,5 +89,11 @@ final class EntitlementChecks {
 
     static Amount lesser(Amount first, Amount second) {
         return first.compareTo(second) <= 0 ? first : second;
+    }
+
+    /** For a call that replaces a value: an old order does not replace what a later act has set. */
+    static void replace(CallContext context, String kind, Bytes subject) throws ContractRevert {
+        context.requireNotOvertaken(kind, subject);
+        context.noteAct(kind, subject);
     }
 }

@@ -241,10 +241,6 @@ final class EntitlementDutch {
             end = einde
             enterBill = rekening invoeren
             entries = bankboekingen
-            lastBlocks = laatste blokkades
-            lastDismissals = laatste beëindigingen
-            lastPauses = laatste pauzes
-            lastSuspensions = laatste schorsingen
             entry = bankboeking
             from = van
             granted = toegekend

@@ -2,7 +2,6 @@ package org.tallystick.contracts.entitlement;
 
 import static org.tallystick.contracts.entitlement.EntitlementChecks.require;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.contract.CallContext;
@@ -72,10 +71,6 @@ import org.tallystick.model.Amount;
  * @param periods each town's periods of payouts
  * @param payouts what each payee gets in a period
  * @param entries the marks of the bank entries that were used, and for whom
- * @param lastBlocks when each right was last blocked
- * @param lastSuspensions when each shop was last suspended in a town
- * @param lastPauses when each scheme was last paused
- * @param lastDismissals when each shop was last dismissed from a scheme
  */
 record EntitlementTables(
         StateMap<Scheme, Plan> plans,
@@ -97,11 +92,7 @@ record EntitlementTables(
         StateMap<Payee, Boolean> offsets,
         StateMap<PeriodId, Period> periods,
         StateMap<PayoutId, Payout> payouts,
-        StateMap<EntryId, Payee> entries,
-        StateMap<AccountId, Instant> lastBlocks,
-        StateMap<ShopId, Instant> lastSuspensions,
-        StateMap<Scheme, Instant> lastPauses,
-        StateMap<Payee, Instant> lastDismissals) {
+        StateMap<EntryId, Payee> entries) {
 
     /** What an account is to the contract. */
     enum Usage {

@@ -195,7 +195,7 @@ public abstract class RightRecords extends SchemeRecords {
     @AlwaysPossible
     public record BlockRight(AccountId right) implements Call<Void> {}
 
-    /** An issuer ends the block of a right; reverts with {@link Blocked} if it was blocked after the order was prepared. */
+    /** An issuer ends the block of a right, unless it was blocked after the order was prepared. */
     public record UnblockRight(AccountId right) implements Call<Void> {}
 
     /** An issuer gives a parent a new letter. That parent's earlier letter and phone stop working. */

@@ -3,6 +3,7 @@ package org.tallystick.contracts.entitlement;
 import static org.tallystick.contracts.entitlement.EntitlementChecks.inCents;
 import static org.tallystick.contracts.entitlement.EntitlementChecks.orderOf;
 import static org.tallystick.contracts.entitlement.EntitlementChecks.remaining;
+import static org.tallystick.contracts.entitlement.EntitlementChecks.replace;
 import static org.tallystick.contracts.entitlement.EntitlementChecks.require;
 import static org.tallystick.contracts.entitlement.EntitlementChecks.requireAtMost;
 import static org.tallystick.contracts.entitlement.EntitlementChecks.requireIssuing;
@@ -17,7 +18,6 @@ import org.tallystick.contracts.entitlement.RightRecords.AboveMaximum;
 import org.tallystick.contracts.entitlement.RightRecords.AlreadyIssued;
 import org.tallystick.contracts.entitlement.RightRecords.BlockRight;
 import org.tallystick.contracts.entitlement.RightRecords.BlockSet;
-import org.tallystick.contracts.entitlement.RightRecords.Blocked;
 import org.tallystick.contracts.entitlement.RightRecords.CardState;
 import org.tallystick.contracts.entitlement.RightRecords.Correct;
 import org.tallystick.contracts.entitlement.RightRecords.Granted;
@@ -46,6 +46,9 @@ import org.tallystick.model.Amount;
 
 /** The calls of {@link Entitlement} that grant, correct and block rights, and that issue and revoke their letters. */
 record RightRules(EntitlementTables tables, Authority authority, CardRules cards) {
+    private static final String BLOCK = "block";
+    private static final String LETTER = "letter";
+
     void issue(Issue call, CallContext context) throws ContractRevert {
         Plan plan = tables.plan(context, call.scheme());
         Amount cents = inCents(plan, call.amount());
@@ -69,6 +72,7 @@ record RightRules(EntitlementTables tables, Authority authority, CardRules cards
         Amount before = right.budget().granted();
         Amount after = inCents(tables.plan(context, right.scheme()), call.granted());
         authority.issuer(context, right.scheme().name(), remaining(after, before));
+        replace(context, "correction", tables.rights().stateKey(call.right()));
         requireAtMost(remaining(before, after), right.free(), new NotEnoughLeft());
         grant(context, call.right(), after, call.ground());
     }
@@ -92,13 +96,13 @@ record RightRules(EntitlementTables tables, Authority authority, CardRules cards
         Right right = tables.right(context, call.right());
         authority.clerkOrIssuer(context, right.scheme().name(), Amount.ZERO);
         setBlocked(context, call.right(), right, true);
-        tables.lastBlocks().put(context, call.right(), context.timestamp());
+        context.noteAct(BLOCK, tables.rights().stateKey(call.right()));
     }
 
     void unblock(UnblockRight call, CallContext context) throws ContractRevert {
         Right right = tables.right(context, call.right());
         authority.issuer(context, right.scheme().name(), Amount.ZERO);
-        require(!Authority.isOrderedBefore(context, tables.lastBlocks().get(context, call.right())), new Blocked());
+        context.requireNotOvertaken(BLOCK, tables.rights().stateKey(call.right()));
         setBlocked(context, call.right(), right, false);
     }
 
@@ -115,10 +119,13 @@ record RightRules(EntitlementTables tables, Authority authority, CardRules cards
         authority.issuer(context, right.scheme().name(), right.budget().granted());
         LetterId id = new LetterId(call.right(), call.parent());
         Optional<Letter> old = tables.letters().get(context, id);
+        context.requireNotOvertaken(endOf(call.key()), tables.rights().stateKey(call.right()));
         putLetter(context, id, call.key());
         if (old.isPresent()) {
-            blockPhone(context, old.get());
+            context.requireNotOvertaken(LETTER, tables.letters().stateKey(id));
+            end(context, id, old.get());
         }
+        context.noteAct(LETTER, tables.letters().stateKey(id));
         context.emit(new LetterIssued(call.right(), call.parent()));
     }
 
@@ -154,12 +161,17 @@ record RightRules(EntitlementTables tables, Authority authority, CardRules cards
         Optional<Letter> letter = tables.letters().get(context, id);
         if (letter.isPresent()) {
             tables.letters().remove(context, id);
-            blockPhone(context, letter.get());
+            end(context, id, letter.get());
             context.emit(new LetterRevoked(id.right(), id.parent()));
         }
     }
 
-    private void blockPhone(CallContext context, Letter letter) throws ContractRevert {
+    private static String endOf(AccountId letterKey) {
+        return "end of the letter " + letterKey.hash().toHex();
+    }
+
+    private void end(CallContext context, LetterId id, Letter letter) throws ContractRevert {
+        context.noteAct(endOf(letter.key()), tables.rights().stateKey(id.right()));
         if (letter.phone().isPresent()) {
             cards.end(context, letter.phone().get(), CardState.BLOCKED);
         }

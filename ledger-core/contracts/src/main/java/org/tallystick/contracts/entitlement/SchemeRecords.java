@@ -261,8 +261,8 @@ public abstract class SchemeRecords extends RecordContract {
     public record SetScheme(Scheme scheme, Terms terms) implements Call<Void> {}
 
     /**
-     * An issuer starts, pauses, resumes or closes a scheme. None waits again, and a closed one stays closed. Resuming reverts with
-     * {@link WrongState} if a pause came after the order was prepared.
+     * An issuer starts, pauses, resumes or closes a scheme. None waits again, and a closed one stays closed. An order resumes no
+     * scheme that was paused after it was prepared, and closes none that was resumed or got new terms since.
      */
     public record SetState(Scheme scheme, State state) implements Call<Void> {}
 
@@ -280,8 +280,8 @@ public abstract class SchemeRecords extends RecordContract {
     public record Leave(Scheme scheme) implements Call<Void> {}
 
     /**
-     * An issuer admits a shop for some products, or with none for all. Reverts with {@link NotAdmitted} if a dismissal came after the
-     * order was prepared.
+     * An issuer admits a shop for some products, or with none for all. Reverts if a dismissal or another admission came after
+     * the order was prepared.
      */
     public record Admit(
             Scheme scheme, AccountId shop, @MaxItems(16) List<Product> products) implements Call<Void> {}
@@ -293,7 +293,7 @@ public abstract class SchemeRecords extends RecordContract {
     @AlwaysPossible
     public record Suspend(Town town, AccountId shop) implements Call<Void> {}
 
-    /** An issuer of the whole town ends a suspension; reverts with {@link Suspended} if one came after the order was prepared. */
+    /** An issuer of the whole town ends a suspension, unless one came after the order was prepared. */
     public record Reinstate(Town town, AccountId shop) implements Call<Void> {}
 
     /** State, terms and totals of a scheme. */

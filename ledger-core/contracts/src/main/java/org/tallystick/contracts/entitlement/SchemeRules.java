@@ -1,5 +1,6 @@
 package org.tallystick.contracts.entitlement;
 
+import static org.tallystick.contracts.entitlement.EntitlementChecks.replace;
 import static org.tallystick.contracts.entitlement.EntitlementChecks.require;
 import static org.tallystick.contracts.entitlement.EntitlementChecks.running;
 
@@ -28,12 +29,16 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Terms;
 import org.tallystick.contracts.entitlement.SchemeRecords.TermsFixed;
 import org.tallystick.contracts.entitlement.SchemeRecords.WrongState;
 import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
 
 /** The calls of {@link Entitlement} that set the terms and the state of a scheme. */
 record SchemeRules(EntitlementTables tables, Authority authority) {
     private static final Instant LATEST_END = Instant.ofEpochSecond(7_258_118_400L); // 2200
     private static final Amount MAX_BUDGET = Amount.of(1_000_000_000_000L);
     private static final Duration MAX_PAUSE = Duration.ofHours(1);
+    private static final String TERMS = "terms";
+    private static final String PAUSE = "pause";
+    private static final String RESUMPTION = "resumption";
 
     void setScheme(SetScheme call, CallContext context) throws ContractRevert {
         authority.issuer(context, call.scheme().name(), Amount.ZERO);
@@ -44,6 +49,7 @@ record SchemeRules(EntitlementTables tables, Authority authority) {
                 .get(context, call.scheme())
                 .orElse(new Plan(State.WAITING, terms, end, Budget.NONE, Amount.ZERO));
         require(old.state() != State.CLOSED, new WrongState(State.CLOSED));
+        replace(context, TERMS, tables.plans().stateKey(call.scheme()));
         boolean isInUse = old.state() != State.WAITING || !old.totals().equals(Budget.NONE);
         if (isInUse) {
             require(takesNothingAway(old, terms), new TermsFixed());
@@ -83,11 +89,15 @@ record SchemeRules(EntitlementTables tables, Authority authority) {
         authority.issuer(context, call.scheme().name(), Amount.ZERO);
         Plan plan = tables.plan(context, call.scheme());
         require(plan.state() != State.CLOSED && call.state() != State.WAITING, new WrongState(plan.state()));
+        Bytes scheme = tables.plans().stateKey(call.scheme());
         if (call.state() == State.PAUSED) {
-            tables.lastPauses().put(context, call.scheme(), context.timestamp());
-        } else if (call.state() == State.ACTIVE && plan.state() == State.PAUSED) {
-            Optional<Instant> last = tables.lastPauses().get(context, call.scheme());
-            require(!Authority.isOrderedBefore(context, last), new WrongState(State.PAUSED));
+            context.noteAct(PAUSE, scheme);
+        } else if (call.state() == State.CLOSED) {
+            context.requireNotOvertaken(RESUMPTION, scheme);
+            context.requireNotOvertaken(TERMS, scheme);
+        } else if (plan.state() == State.PAUSED) {
+            context.requireNotOvertaken(PAUSE, scheme);
+            context.noteAct(RESUMPTION, scheme);
         }
         putState(context, call.scheme(), plan, call.state());
     }
@@ -99,7 +109,7 @@ record SchemeRules(EntitlementTables tables, Authority authority) {
             require(plan.state() == State.ACTIVE, new WrongState(plan.state()));
             putState(context, call.scheme(), plan, State.PAUSED);
         }
-        tables.lastPauses().put(context, call.scheme(), context.timestamp());
+        context.noteAct(PAUSE, tables.plans().stateKey(call.scheme()));
     }
 
     private void putState(CallContext context, Scheme scheme, Plan plan, State state) {
@@ -114,7 +124,9 @@ record SchemeRules(EntitlementTables tables, Authority authority) {
     void setLimits(SetLimits call, CallContext context) throws ContractRevert {
         authority.issuer(context, call.scheme().name(), Amount.ZERO);
         tables.plan(context, call.scheme()); // reverts if the scheme does not exist
-        tables.limits().put(context, new Sold(call.scheme(), call.product(), Optional.empty()), call.limits());
+        Sold product = new Sold(call.scheme(), call.product(), Optional.empty());
+        replace(context, "limits", tables.limits().stateKey(product));
+        tables.limits().put(context, product, call.limits());
     }
 
     Sum spendable(Spendable query, StateReader state) {

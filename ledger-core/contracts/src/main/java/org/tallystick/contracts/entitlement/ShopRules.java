@@ -1,8 +1,8 @@
 package org.tallystick.contracts.entitlement;
 
+import static org.tallystick.contracts.entitlement.EntitlementChecks.replace;
 import static org.tallystick.contracts.entitlement.EntitlementChecks.require;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.contract.CallContext;
@@ -18,7 +18,6 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.contracts.entitlement.SchemeRecords.Shop;
 import org.tallystick.contracts.entitlement.SchemeRecords.ShopId;
 import org.tallystick.contracts.entitlement.SchemeRecords.Suspend;
-import org.tallystick.contracts.entitlement.SchemeRecords.Suspended;
 import org.tallystick.contracts.entitlement.SchemeRecords.SuspensionSet;
 import org.tallystick.contracts.entitlement.SchemeRecords.Town;
 import org.tallystick.contracts.entitlement.SchemeRecords.Wish;
@@ -27,6 +26,9 @@ import org.tallystick.model.Amount;
 
 /** The calls of {@link Entitlement} that decide where people can pay. No call writes both a shop's wish and the town's will. */
 record ShopRules(EntitlementTables tables, Authority authority) {
+    private static final String ADMISSION = "admission";
+    private static final String SUSPENSION = "suspension";
+
     void wish(CallContext context, Scheme scheme, Wish wish) throws ContractRevert {
         Payee shop = new Payee(scheme, context.sender());
         Admission old = tables.admission(context, shop);
@@ -36,15 +38,19 @@ record ShopRules(EntitlementTables tables, Authority authority) {
     void admit(Admit call, CallContext context) throws ContractRevert {
         authority.issuer(context, call.scheme().name(), Amount.ZERO);
         Payee shop = new Payee(call.scheme(), call.shop());
-        require(!Authority.isOrderedBefore(context, tables.lastDismissals().get(context, shop)), new NotAdmitted());
-        put(context, shop, new Admission(tables.admission(context, shop).wish(), true, call.products()));
+        Admission old = tables.admission(context, shop);
+        Admission next = new Admission(old.wish(), true, call.products());
+        if (!next.equals(old)) {
+            replace(context, ADMISSION, tables.admissions().stateKey(shop));
+        }
+        put(context, shop, next);
     }
 
     void dismiss(Dismiss call, CallContext context) throws ContractRevert {
         authority.issuer(context, call.scheme().name(), Amount.ZERO);
         Payee shop = new Payee(call.scheme(), call.shop());
         put(context, shop, new Admission(tables.admission(context, shop).wish(), false, List.of()));
-        tables.lastDismissals().put(context, shop, context.timestamp());
+        context.noteAct(ADMISSION, tables.admissions().stateKey(shop));
     }
 
     private void put(CallContext context, Payee shop, Admission admission) throws ContractRevert {
@@ -57,13 +63,12 @@ record ShopRules(EntitlementTables tables, Authority authority) {
     void suspend(Suspend call, CallContext context) throws ContractRevert {
         authority.clerkOrIssuer(context, call.town().name(), Amount.ZERO);
         setSuspended(context, call.town(), call.shop(), true);
-        tables.lastSuspensions().put(context, new ShopId(call.town(), call.shop()), context.timestamp());
+        context.noteAct(SUSPENSION, tables.shops().stateKey(new ShopId(call.town(), call.shop())));
     }
 
     void reinstate(Reinstate call, CallContext context) throws ContractRevert {
         authority.issuer(context, call.town().name(), Amount.ZERO);
-        Optional<Instant> last = tables.lastSuspensions().get(context, new ShopId(call.town(), call.shop()));
-        require(!Authority.isOrderedBefore(context, last), new Suspended());
+        context.requireNotOvertaken(SUSPENSION, tables.shops().stateKey(new ShopId(call.town(), call.shop())));
         setSuspended(context, call.town(), call.shop(), false);
     }
 

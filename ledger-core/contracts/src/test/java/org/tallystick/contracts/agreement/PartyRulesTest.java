@@ -6,6 +6,8 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.approvals.ApprovalsContract;
+import org.tallystick.contract.approvals.ApprovalsContract.Run;
+import org.tallystick.contract.approvals.ApprovalsContract.StepFailure;
 import org.tallystick.contracts.agreement.TermsRecords.AdmitSupplier;
 import org.tallystick.contracts.agreement.TermsRecords.BelowAccepted;
 import org.tallystick.contracts.agreement.TermsRecords.BothSides;
@@ -180,5 +182,14 @@ class PartyRulesTest extends WorkBench {
         client.send(new SuspendSupplier(outside));
 
         assertThat(outsideRow().suspended()).isPresent();
+    }
+
+    @Test
+    void anOldOrderReplacesNoLaterBudget() throws Exception {
+        Run waiting = bench.approve(client.office, new SetYearBudget(client.party, 2027, Amount.of(900)));
+        client.order(new SetYearBudget(client.party, 2027, Amount.of(100)));
+
+        assertThat(bench.call(stranger, waiting).failure().map(StepFailure::code))
+                .contains("overtaken");
     }
 }

@@ -10,6 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.approvals.ApprovalsContract.Run;
+import org.tallystick.contract.approvals.ApprovalsContract.StepFailure;
 import org.tallystick.contracts.agreement.TermsRecords.AfterEnd;
 import org.tallystick.contracts.agreement.TermsRecords.AgreementPhase;
 import org.tallystick.contracts.agreement.TermsRecords.AgreementTerms;
@@ -219,5 +221,24 @@ class TermsRulesTest extends PartiesBench {
 
         assertReverts(new NoAgreement(), () -> client.order(new ProposeTerms(client.party, id, 2, draft().terms())));
         assertReverts(new NoAgreement(), () -> client.order(new EndAgreement(client.party, id, LocalDate.EPOCH)));
+    }
+
+    @Test
+    void anOrderFromBeforeADeclineDoesNotSignTheSameTermsWhenTheyComeAgain() throws Exception {
+        DraftTerms draft = draft();
+        Hash id = agree(draft);
+        draft.wording = hash("another wording");
+        Hash amended = draft.terms().hash();
+        amend(id, draft);
+        SignTerms sign = new SignTerms(supplier.party, id, 2, amended);
+        Run waiting = bench.approve(supplier.office, sign);
+        supplier.send(new DeclineTerms(supplier.party, id, 2, amended));
+        amend(id, draft);
+
+        assertThat(bench.call(stranger, waiting).failure().map(StepFailure::code))
+                .contains("overtaken");
+
+        supplier.order(sign);
+        assertThat(agreement(id).version()).isEqualTo(2);
     }
 }

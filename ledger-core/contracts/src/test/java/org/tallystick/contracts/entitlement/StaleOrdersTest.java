@@ -1,28 +1,49 @@
 package org.tallystick.contracts.entitlement;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
 import java.util.List;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.Call;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.approvals.ApprovalsContract.Run;
+import org.tallystick.contract.approvals.ApprovalsContract.StepFailure;
 import org.tallystick.contracts.entitlement.RightRecords.BlockRight;
-import org.tallystick.contracts.entitlement.RightRecords.Blocked;
+import org.tallystick.contracts.entitlement.RightRecords.Correct;
+import org.tallystick.contracts.entitlement.RightRecords.Ground;
+import org.tallystick.contracts.entitlement.RightRecords.IssueLetter;
+import org.tallystick.contracts.entitlement.RightRecords.Parent;
+import org.tallystick.contracts.entitlement.RightRecords.RevokeLetter;
 import org.tallystick.contracts.entitlement.RightRecords.UnblockRight;
 import org.tallystick.contracts.entitlement.SchemeRecords.Admit;
 import org.tallystick.contracts.entitlement.SchemeRecords.Dismiss;
-import org.tallystick.contracts.entitlement.SchemeRecords.NotAdmitted;
+import org.tallystick.contracts.entitlement.SchemeRecords.Limits;
 import org.tallystick.contracts.entitlement.SchemeRecords.Pause;
 import org.tallystick.contracts.entitlement.SchemeRecords.Reinstate;
+import org.tallystick.contracts.entitlement.SchemeRecords.SetLimits;
+import org.tallystick.contracts.entitlement.SchemeRecords.SetScheme;
 import org.tallystick.contracts.entitlement.SchemeRecords.SetState;
 import org.tallystick.contracts.entitlement.SchemeRecords.State;
 import org.tallystick.contracts.entitlement.SchemeRecords.Suspend;
-import org.tallystick.contracts.entitlement.SchemeRecords.Suspended;
-import org.tallystick.contracts.entitlement.SchemeRecords.WrongState;
+import org.tallystick.contracts.entitlement.SchemeRecords.Terms;
+import org.tallystick.model.Amount;
 
-/** The first call of each order runs after the order was prepared, as a clerk's would while the order waits. */
+/** An approved order waits while others act, and then runs. */
 class StaleOrdersTest extends TownBench {
+    /** Approves an order, lets something happen, and expects the order to fail. */
+    private void assertOvertaken(ThrowingCallable meanwhile, Call<?>... order) throws ContractRevert {
+        Run waiting = bench.approve(ISSUERS, order);
+        assertThatCode(meanwhile).doesNotThrowAnyException();
+        assertThat(bench.call(stranger, waiting).failure().map(StepFailure::code))
+                .contains("overtaken");
+    }
+
     @Test
     void anOrderLiftsNoBlockThatIsYoungerThanItself() throws Exception {
         bench.call(clerk, new BlockRight(child));
-        assertReverts(new Blocked(), () -> bench.orderAll(ISSUERS, new BlockRight(child), new UnblockRight(child)));
+        assertOvertaken(() -> bench.call(clerk, new BlockRight(child)), new UnblockRight(child));
         order(new UnblockRight(child));
         pay(100);
     }
@@ -30,8 +51,7 @@ class StaleOrdersTest extends TownBench {
     @Test
     void norAYoungerSuspension() throws Exception {
         bench.call(clerk, new Suspend(DELFT, shop));
-        assertReverts(
-                new Suspended(), () -> bench.orderAll(ISSUERS, new Suspend(DELFT, shop), new Reinstate(DELFT, shop)));
+        assertOvertaken(() -> bench.call(clerk, new Suspend(DELFT, shop)), new Reinstate(DELFT, shop));
         order(new Reinstate(DELFT, shop));
         pay(100);
     }
@@ -40,19 +60,57 @@ class StaleOrdersTest extends TownBench {
     void norAYoungerPause() throws Exception {
         SetState resume = new SetState(SCHEME, State.ACTIVE);
         bench.call(clerk, new Pause(SCHEME));
-        for (Call<?> pause : List.<Call<?>>of(new Pause(SCHEME), new SetState(SCHEME, State.PAUSED))) {
-            assertReverts(new WrongState(State.PAUSED), () -> bench.orderAll(ISSUERS, pause, resume));
-        }
+        assertOvertaken(() -> bench.call(clerk, new Pause(SCHEME)), resume);
+        assertOvertaken(() -> order(new SetState(SCHEME, State.PAUSED)), resume);
         order(resume);
         pay(100);
     }
 
     @Test
-    void norAYoungerDismissal() throws Exception {
+    void norAYoungerDismissalOrAdmission() throws Exception {
         Admit admit = new Admit(SCHEME, shop, List.of());
-        assertReverts(new NotAdmitted(), () -> bench.orderAll(ISSUERS, new Dismiss(SCHEME, shop), admit));
-        order(new Dismiss(SCHEME, shop));
+        assertOvertaken(() -> order(new Dismiss(SCHEME, shop)), admit);
+        assertOvertaken(() -> order(new Admit(SCHEME, shop, List.of(BICYCLE))), admit);
         order(admit);
         pay(100);
+    }
+
+    @Test
+    void itsOwnActsDoNotCountAndHideNoOther() throws Exception {
+        bench.orderAll(ISSUERS, new BlockRight(child), new UnblockRight(child));
+        assertOvertaken(() -> bench.call(clerk, new BlockRight(child)), new BlockRight(child), new UnblockRight(child));
+    }
+
+    @Test
+    void itReplacesNoYoungerCorrectionTermsOrLimits() throws Exception {
+        assertOvertaken(
+                () -> order(new Correct(child, cents(100), Ground.MISTAKE)),
+                new Correct(child, cents(20_000), Ground.DECISION));
+        Terms lower = new Terms(terms.from(), terms.until(), Amount.of(50_000), terms.each(), terms.rules());
+        assertOvertaken(() -> order(new SetScheme(SCHEME, lower)), new SetScheme(SCHEME, terms));
+        assertOvertaken(
+                () -> order(new SetLimits(SCHEME, BICYCLE, new Limits(Amount.of(500), Amount.of(300)))),
+                new SetLimits(SCHEME, BICYCLE, new Limits(Amount.of(900), Amount.of(900))));
+    }
+
+    @Test
+    void itClosesNoSchemeThatWasResumedOrChangedSince() throws Exception {
+        SetState close = new SetState(SCHEME, State.CLOSED);
+        bench.call(clerk, new Pause(SCHEME));
+        assertOvertaken(() -> order(new SetState(SCHEME, State.ACTIVE)), close);
+        assertOvertaken(() -> order(new SetScheme(SCHEME, terms)), close);
+        order(close);
+    }
+
+    @Test
+    void itNeitherRevivesARevokedLetterNorReplacesAYoungerOne() throws Exception {
+        IssueLetter lost = new IssueLetter(child, Parent.SECOND, bench.account("lost letter"));
+        assertOvertaken(
+                () -> {
+                    order(lost);
+                    bench.call(clerk, new RevokeLetter(child, Parent.SECOND));
+                },
+                lost);
+        assertOvertaken(() -> order(new IssueLetter(child, Parent.SECOND, bench.account("new letter"))), lost);
     }
 }

@@ -70,6 +70,7 @@ export default {
   'reason.NothingToDo': 'This would change nothing.',
   'reason.OutOfRange': 'A number or date is too large or too small.',
   'reason.AwaitsErasure': 'This dossier is about to be erased, so it cannot be changed.',
+  'reason.overtaken': 'This would undo a change that was made after the order was prepared. Prepare a new order.',
   'reason.Overtaken': 'This was changed in the meantime. Reload the page, and look again.',
   'reason.NoDraft': 'This draft no longer exists. Please begin again.',
 };

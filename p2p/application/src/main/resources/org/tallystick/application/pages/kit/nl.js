@@ -73,6 +73,7 @@ export default {
   'reason.NothingToDo': 'Dit zou niets veranderen.',
   'reason.OutOfRange': 'Een getal of datum is te groot of te klein.',
   'reason.AwaitsErasure': 'Dit dossier wordt binnenkort gewist, en kan dus niet worden gewijzigd.',
+  'reason.overtaken': 'Dit zou een latere wijziging ongedaan maken. Bereid een nieuwe opdracht voor.',
   'reason.Overtaken': 'Dit is intussen gewijzigd. Laad de pagina opnieuw, en kijk nog eens.',
   'reason.NoDraft': 'Dit concept bestaat niet meer. Begin opnieuw.',
 };

@@ -1,0 +1,117 @@
+package org.tallystick.internal.contract;
+
+import java.time.Instant;
+import java.util.Optional;
+import org.tallystick.codec.CanonicalReader;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.CallContext;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.StateReader;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+/** Keeps what {@link CallContext#noteAct} notes, in the library's table of the contract's own state. */
+public final class Acts {
+    private static final int LIBRARY_TABLE = 0;
+
+    /** An index has its table's number here. Used statements have 0 too, and longer keys. */
+    private static final int NO_INDEX = 0;
+
+    private static final long NEVER = -1;
+    private static final String BY_GOVERNORS = " by the governors";
+
+    /**
+     * The last act of a kind on a subject.
+     *
+     * @param by the id of its decision, or else of its transaction
+     * @param otherAt the time of the last act with another id, so that a decision hides none behind one of its own
+     */
+    private record LastAct(Hash by, long at, long otherAt) {
+        static final LastAct NONE = new LastAct(Hash.ZERO, NEVER, NEVER);
+
+        static LastAct read(StateReader state, Bytes key) {
+            return state.get(key).map(LastAct::decode).orElse(NONE);
+        }
+
+        private static LastAct decode(Bytes value) {
+            try {
+                return CanonicalReader.whole(
+                        value,
+                        "an act",
+                        in -> new LastAct(in.hash("its id"), in.i64("its time"), in.i64("the time before")));
+            } catch (MalformedException e) {
+                throw new IllegalStateException("the contract has written into the library's table", e);
+            }
+        }
+
+        Bytes encode() {
+            return new CanonicalWriter(Hash.SIZE + 2 * Long.BYTES)
+                    .hash(by)
+                    .i64(at)
+                    .i64(otherAt)
+                    .toBytes();
+        }
+
+        long timeApartFrom(Hash decision) {
+            return by.equals(decision) ? otherAt : at;
+        }
+    }
+
+    private Acts() {}
+
+    static void note(SystemContext context, String kind, Bytes subject) {
+        Bytes key = keyOf(kind, subject);
+        Hash by = context.decision().map(Decision::id).orElse(context.transactionId());
+        long otherAt = LastAct.read(context, key).timeApartFrom(by);
+        context.put(key, new LastAct(by, context.timestamp().toEpochMilli(), otherAt).encode());
+    }
+
+    static Instant lastTime(StateReader state, String kind, Bytes subject) {
+        return Instant.ofEpochMilli(LastAct.read(state, keyOf(kind, subject)).at());
+    }
+
+    /** Whether {@link CallContext#requireNotOvertaken} would revert. */
+    public static boolean isOvertaken(CallContext context, String kind, Bytes subject) {
+        Optional<Decision> waited = ((SystemContext) context)
+                .decision()
+                .filter(decision -> !decision.id().equals(context.transactionId()));
+        if (waited.isEmpty()) {
+            return false;
+        }
+        long last = LastAct.read(context, keyOf(kind, subject))
+                .timeApartFrom(waited.get().id());
+        return last >= waited.get().preparedAt().toEpochMilli();
+    }
+
+    /** Notes an act for {@link #requireNotOverruled}. */
+    public static void noteWithRank(CallContext context, String kind, Bytes subject) {
+        context.noteAct(kind, subject);
+        if (context.sender().equals(GovernanceContract.ACCOUNT)) {
+            context.noteAct(kind + BY_GOVERNORS, subject);
+        }
+    }
+
+    /**
+     * As {@link CallContext#requireNotOvertaken}, but only an act of the governors overtakes a proposal. Else one gatekeeper, admin
+     * or controller could veto it.
+     */
+    public static void requireNotOverruled(CallContext context, String kind, Bytes subject) throws ContractRevert {
+        boolean isProposal = context.sender().equals(GovernanceContract.ACCOUNT);
+        context.requireNotOvertaken(isProposal ? kind + BY_GOVERNORS : kind, subject);
+    }
+
+    private static Bytes keyOf(String kind, Bytes subject) {
+        Bytes matter = new CanonicalWriter(2 * Hash.SIZE)
+                .hash(Sha256.hash(Bytes.utf8(kind)))
+                .hash(Sha256.hash(subject))
+                .toBytes();
+        return new CanonicalWriter(2 + Hash.SIZE)
+                .u8(LIBRARY_TABLE)
+                .u8(NO_INDEX)
+                .hash(Sha256.hash(matter))
+                .toBytes();
+    }
+}

@@ -1,0 +1,45 @@
+package org.tallystick.internal.contract;
+
+import java.time.Instant;
+import java.util.List;
+import org.tallystick.contract.CallContext;
+import org.tallystick.contract.StateReader;
+import org.tallystick.contract.governance.GovernanceState;
+import org.tallystick.contract.governance.OpenProposal;
+import org.tallystick.contract.governance.Proposal;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+
+/**
+ * The order or proposal of which a call is a part. It may run long after it was prepared.
+ *
+ * @param id of the order, or of the transaction that made the proposal
+ * @param preparedAt the time of its first signature on the ledger
+ * @param approvers the governors that approve a proposal, the proposer first; none for an order, and in a preview
+ */
+public record Decision(Hash id, Instant preparedAt, List<AccountId> approvers) {
+    private static final String PROPOSAL = "proposal";
+
+    /** Keeps the time of the sender's new proposal in the state of the contract {@code governance}. */
+    public static void noteProposal(CallContext governance) {
+        governance.noteAct(PROPOSAL, governance.sender().hash().toBytes());
+    }
+
+    /** The decision on an open proposal. */
+    public static Decision on(OpenProposal open, List<AccountId> approvers, StateReader governance) {
+        Instant proposedAt =
+                Acts.lastTime(governance, PROPOSAL, open.proposer().hash().toBytes());
+        return new Decision(open.id(), proposedAt, approvers);
+    }
+
+    /** For a preview: that on the equal open proposal, or else one that nothing has overtaken. */
+    public static Decision inPreview(Proposal proposal, Instant now, StateReader governance) {
+        List<OpenProposal> all =
+                GovernanceState.decided(governance).isPresent() ? GovernanceState.proposals(governance) : List.of();
+        return all.stream()
+                .filter(open -> open.proposal().equals(proposal))
+                .findFirst()
+                .map(open -> on(open, List.of(), governance))
+                .orElse(new Decision(Hash.ZERO, now, List.of()));
+    }
+}

@@ -1,0 +1,212 @@
+package org.tallystick.contract.governance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.EncodedCall;
+import org.tallystick.contract.GovernedBench;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.access.AccessContract.Grant;
+import org.tallystick.contract.access.AccessContract.Halt;
+import org.tallystick.contract.access.AccessContract.Holder;
+import org.tallystick.contract.access.AccessContract.Resume;
+import org.tallystick.contract.access.AccessContract.Revoke;
+import org.tallystick.contract.access.AccessContract.Stop;
+import org.tallystick.contract.access.AccessContract.StopEnded;
+import org.tallystick.contract.access.AccessContract.Terms;
+import org.tallystick.contract.access.AccessContract.Veto;
+import org.tallystick.contract.approvals.ApprovalsContract;
+import org.tallystick.contract.approvals.DeviceRecords.AppointDevice;
+import org.tallystick.contract.approvals.DeviceRecords.WithdrawDevice;
+import org.tallystick.contract.governance.GovernanceContract.Approve;
+import org.tallystick.contract.governance.GovernanceContract.Executed;
+import org.tallystick.contract.governance.GovernanceContract.Postponed;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.members.MembersContract.AdmitAccount;
+import org.tallystick.contract.members.MembersContract.AdmitNode;
+import org.tallystick.contract.members.MembersContract.AdmitOrganisation;
+import org.tallystick.contract.members.MembersContract.RemoveAccount;
+import org.tallystick.contract.members.MembersContract.RemoveNode;
+import org.tallystick.contract.members.MembersContract.RemoveOrganisation;
+import org.tallystick.contract.token.TokenContract;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
+
+/** What a proposal does whose last vote comes after other acts. */
+class LateVotesTest extends GovernedBench {
+    private static final RecordContract[] CONTRACTS = {
+        new MembersContract(), new AccessContract(), new TokenContract(), new ApprovalsContract()
+    };
+    private static final List<String> TOWNS = List.of("assen", "breda", "cuijk");
+    private static final Veto OF_ASSEN = new Veto("token", "assen");
+    private static final Veto OF_BREDA = new Veto("token", "breda");
+    private static final Veto OF_GOVERNORS = new Veto("token", "");
+    private static final List<Governor> GOVERNORS = TOWNS.stream()
+            .map(name -> new Governor(name, AccountCodec.idOf(key(name + " governor")), key(name + " recovery")))
+            .sorted(Comparator.comparing(Governor::account))
+            .toList();
+
+    private final AccountId assen = account("assen governor");
+    private final AccountId breda = account("breda governor");
+    private final AccountId clerk = account("clerk");
+    private final Holder payer = new Holder("payer", clerk, "");
+
+    LateVotesTest() {
+        super(
+                founding(TOWNS.toArray(String[]::new))
+                        .governance(new Governance(GOVERNORS, 2, 2))
+                        .closedNetwork()
+                        .contract(ApprovalsContract.ID, 1),
+                CONTRACTS);
+        account("cuijk governor"); // so that the bench signs for it
+    }
+
+    @BeforeEach
+    void grantRoles() throws ContractRevert {
+        decide(
+                role(AccessContract.STOPPER, assen, "assen"),
+                role(AccessContract.STOPPER, breda, "breda"),
+                new AdmitAccount("assen", clerk),
+                new Grant(payer, Terms.UNLIMITED));
+    }
+
+    /** The third governor proposes, since {@link #decide} replaces the proposal of the first. Returns the missing vote. */
+    private Approve propose(Call<?>... calls) throws ContractRevert {
+        List<EncodedCall> encoded = Stream.of(calls)
+                .flatMap(call -> Stream.of(CONTRACTS)
+                        .filter(contract -> contract.codec().types().contains(call.getClass()))
+                        .map(contract -> EncodedCall.of(contract.codec(), call)))
+                .toList();
+        AccountId proposer = GOVERNORS.get(2).account();
+        Proposal proposal = Proposal.of(0, inDays(90), encoded);
+        return new Approve(proposer, bench.call(proposer, new GovernanceContract.Propose(proposal)));
+    }
+
+    private void assertRuns(Approve vote) throws ContractRevert {
+        bench.call(GOVERNORS.get(0).account(), vote);
+        assertThat(bench.events()).contains(new Executed(vote.proposal()));
+    }
+
+    private void assertOvertaken(Approve vote, String contract) throws ContractRevert {
+        bench.call(GOVERNORS.get(0).account(), vote);
+        assertThat(bench.events()).contains(new Postponed(vote.proposal(), contract, "overtaken"));
+    }
+
+    private Instant inDays(int days) {
+        return bench.now().plus(Duration.ofDays(days));
+    }
+
+    private void stopByBoth(String call) throws ContractRevert {
+        bench.call(assen, new Stop(OF_ASSEN, new Halt(call, "leak", inDays(9))));
+        bench.call(breda, new Stop(OF_BREDA, new Halt(call, "leak", inDays(9))));
+    }
+
+    private boolean isStopped(String call) {
+        try {
+            bench.query(new AccessContract.RequireRunning("token", call, bench.now()));
+            return false;
+        } catch (ContractRevert e) {
+            return true;
+        }
+    }
+
+    @Test
+    void aResumeEndsOnlyTheStopsThatItsVotersCouldSee() throws ContractRevert {
+        stopByBoth("Issue");
+        Approve late = propose(new Resume(OF_ASSEN));
+        stopByBoth("Transfer");
+
+        assertRuns(late);
+
+        assertThat(bench.events()).doesNotContain(new StopEnded(OF_ASSEN));
+        assertThat(isStopped("Issue")).isFalse();
+        assertThat(isStopped("Transfer")).isTrue();
+        decide(new Resume(OF_ASSEN));
+        assertThat(isStopped("Transfer")).isFalse();
+    }
+
+    @Test
+    void aStopperCannotDefeatItsDismissalByRenewingItsRequest() throws ContractRevert {
+        stopByBoth("");
+        Approve late = propose(new Revoke(new Holder(AccessContract.STOPPER, assen, "assen")), new Resume(OF_ASSEN));
+        stopByBoth("");
+
+        assertRuns(late);
+
+        assertThat(isStopped("")).isFalse();
+    }
+
+    @Test
+    void anOldStopShortensNoLaterOne() throws ContractRevert {
+        Approve late = propose(new Stop(OF_GOVERNORS, new Halt("", "leak", inDays(1))));
+        decide(new Stop(OF_GOVERNORS, new Halt("", "leak", inDays(20))));
+
+        assertOvertaken(late, "access");
+    }
+
+    @Test
+    void anOldGrantBringsBackNeitherARevokedRoleNorAHigherLimit() throws ContractRevert {
+        Approve late = propose(new Grant(payer, Terms.UNLIMITED));
+        decide(new Grant(payer, new Terms(Optional.empty(), Amount.of(10))));
+        assertOvertaken(late, "access");
+
+        late = propose(new Grant(payer, Terms.UNLIMITED));
+        decide(new Revoke(payer));
+        assertOvertaken(late, "access");
+
+        assertRuns(propose(new Grant(payer, Terms.UNLIMITED), new Revoke(payer), new Grant(payer, Terms.UNLIMITED)));
+    }
+
+    @Test
+    void norAnAdminRoleOrADeviceThatWasWithdrawn() throws ContractRevert {
+        Approve late = propose(new AccessContract.SetAdminRole("payer", "chief"));
+        decide(new AccessContract.SetAdminRole("payer", AccessContract.ROOT));
+        assertOvertaken(late, "access");
+
+        decide(new AppointDevice("assen", clerk));
+        late = propose(new AppointDevice("assen", clerk));
+        decide(new WithdrawDevice("assen", clerk));
+        assertOvertaken(late, "approvals");
+    }
+
+    @Test
+    void anOldAdmissionUndoesNoLaterRemoval() throws ContractRevert {
+        List<Call<?>> admissions = List.of(
+                new AdmitAccount("assen", clerk), new AdmitNode("assen", node("spare")), new AdmitOrganisation("ede"));
+        List<Call<?>> removals = List.of(
+                new RemoveAccount("assen", clerk),
+                new RemoveNode("assen", node("spare")),
+                new RemoveOrganisation("ede"));
+        for (int i = 0; i < admissions.size(); i++) {
+            decide(admissions.get(i));
+            Approve late = propose(admissions.get(i));
+            decide(removals.get(i));
+
+            assertOvertaken(late, "members");
+            assertRuns(propose(admissions.get(i)));
+        }
+    }
+
+    @Test
+    void noGatekeeperOrAdminVetoesAProposalByOvertakingIt() throws ContractRevert {
+        decide(role(MembersContract.GATEKEEPER, assen, "assen"), role(AccessContract.ROOT, assen, ""));
+        Approve late = propose(new AdmitAccount("assen", clerk), new Grant(payer, Terms.UNLIMITED));
+        bench.call(assen, new Revoke(payer));
+        bench.call(assen, new RemoveAccount("assen", clerk));
+
+        assertRuns(late);
+    }
+}
