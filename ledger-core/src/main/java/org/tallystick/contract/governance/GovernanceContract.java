@@ -293,6 +293,7 @@ public final class GovernanceContract extends RecordContract {
         if (proposal.validUntil().isAfter(context.timestamp().plus(MAX_OPEN))) {
             throw new ContractRevert(new ProposalVoid(proposal.epoch(), proposal.validUntil()));
         }
+        GatekeeperRevocations.requireAlone(proposal.calls());
         applyOrRevert(
                 GovernanceState.storedInForce(context, context.height()),
                 proposal::changes,

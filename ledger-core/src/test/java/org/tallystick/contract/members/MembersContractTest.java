@@ -1,6 +1,7 @@
 package org.tallystick.contract.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.tuple;
 
 import java.util.List;
@@ -203,13 +204,19 @@ class MembersContractTest extends GovernedBench {
     }
 
     @Test
-    void noGatekeeperVetoesAProposalThatOnlyRevokesItsRole() throws ContractRevert {
+    void noGatekeeperVetoesTheRevocationOfItsRole() throws ContractRevert {
         Call<?> revoke = new AccessContract.Revoke(
                 new AccessContract.Holder(MembersContract.GATEKEEPER, registrar, AccessContract.EVERYWHERE));
+        assertThatExceptionOfType(ContractRevert.class)
+                .as("the gatekeeper could remove Delft first, and so make this proposal revert")
+                .isThrownBy(() -> decide(revoke, new RemoveOrganisation("delft")))
+                .extracting(ContractRevert::code)
+                .isEqualTo("revoke-gatekeeper-alone");
         bench.call(registrar, new RemoveOrganisation("delft"));
-        assertReverts(new UnknownOrganisation("delft"), () -> decide(revoke, new RemoveOrganisation("delft")));
 
-        decide(revoke);
+        decide(
+                revoke,
+                new AccessContract.Revoke(new AccessContract.Holder(MembersContract.GATEKEEPER, clerk, "delft")));
 
         assertReverts(MissingRole.class, registrar, new AdmitOrganisation("delft"));
     }
