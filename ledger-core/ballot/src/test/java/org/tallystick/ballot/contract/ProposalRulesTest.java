@@ -15,8 +15,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.approvals.ApprovalsContract.Run;
+import org.tallystick.contract.approvals.ApprovalsContract.StepFailure;
 import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.group.Group;
+import org.tallystick.contract.members.MembersContract.RemoveAccount;
 import org.tallystick.contracts.poll.Poll;
 import org.tallystick.contracts.poll.PollFault;
 import org.tallystick.contracts.poll.PollRecords.AllPolls;
@@ -166,6 +169,29 @@ class ProposalRulesTest {
         assertReverts(new NotATrustee(), () -> poll.take(1, Step.CERTIFICATE));
         poll.send(poll.message(1, Step.CERTIFICATE));
         assertThat(poll.head().attempt()).isEqualTo(1);
+    }
+
+    @Test
+    void anOldOrderBringsNoReplacedServiceBack() throws Exception {
+        poll.reach(Phase.CEREMONY);
+        Run waiting = bench.approve(PollBench.office(1), poll.consent(1));
+        bench.order(PollBench.office(1), new Consent(poll.id, poll.head().terms(), "town-1", poll.relay));
+
+        assertThat(bench.call(poll.relay, waiting).failure().map(StepFailure::code))
+                .contains("overtaken");
+
+        assertReverts(new NotATrustee(), () -> poll.take(1, Step.CERTIFICATE));
+    }
+
+    @Test
+    void noOtherOrganisationRevivesAServiceThatItsOwnHasRemoved() throws Exception {
+        poll.reach(Phase.CEREMONY);
+        bench.admit(poll.service(1), "town-1");
+        poll.take(1, Step.CERTIFICATE);
+        bench.decide(new RemoveAccount("town-1", poll.service(1)));
+        bench.admit(poll.service(1), "town-2");
+
+        assertReverts(new NotATrustee(), () -> poll.send(1, new Complain(poll.id, 1, 1, 1)));
     }
 
     @Test

@@ -123,7 +123,7 @@ record CeremonyRules(PollTables tables) {
     void endorse(Endorse call, CallContext context) throws ContractRevert {
         Head head = tables.head(context, call.poll(), Phase.KEYED);
         Terms terms = tables.termsOf(context, call.poll());
-        requireService(context, call.poll(), call.trustee());
+        requireOwnService(context, call.poll(), call.trustee());
         require(context.timestamp().isBefore(terms.closes()), new TooLate(terms.closes()));
         require(head.listed() == terms.credentials().size(), new ListIncomplete(head.listed()));
         require(call.credentials().equals(terms.credentials().hash()), new OtherTerms());
@@ -157,14 +157,30 @@ record CeremonyRules(PollTables tables) {
     /** The head, if the sender may act for a trustee in this attempt now. */
     private Head turn(CallContext context, String poll, int attempt, int trustee) throws ContractRevert {
         Head head = tables.head(context, poll, Phase.CEREMONY);
-        requireService(context, poll, trustee);
+        requireOwnService(context, poll, trustee);
         require(attempt == head.attempt(), new OtherAttempt(head.attempt()));
         return PollClock.inTime(context, head);
     }
 
-    void requireService(CallContext context, String poll, int trustee) throws ContractRevert {
+    /**
+     * Any organisation can admit a service that its own has removed, and would then make that trustee's part of the key too. Only
+     * the governors and a gatekeeper for everywhere admit to the organisation without a name.
+     */
+    private void requireOwnService(CallContext context, String poll, int trustee) throws ContractRevert {
+        String organisation = requireService(context, poll, trustee).organisation();
+        String present = context.organisation().orElse(organisation);
+        require(
+                present.equals(organisation)
+                        || present.isEmpty()
+                        || ProposalRules.isFromGovernor(context, organisation),
+                new NotATrustee());
+    }
+
+    /** Enough for a decryption, which its proof makes right or wrong. */
+    Seat requireService(CallContext context, String poll, int trustee) throws ContractRevert {
         Optional<Seat> seat = tables.seats().get(context, new Numbered(poll, trustee));
         require(seat.map(Seat::service).equals(Optional.of(context.sender())), new NotATrustee());
+        return seat.orElseThrow();
     }
 
     private void post(CallContext context, Head head, Step step, int trustee, Bytes body) throws ContractRevert {

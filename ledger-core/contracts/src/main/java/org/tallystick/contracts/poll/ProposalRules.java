@@ -41,6 +41,8 @@ import org.tallystick.model.Parameters;
 
 /** What people decide about a poll: its terms, their consent, its withdrawal; and the list that the terms fix. */
 record ProposalRules(PollTables tables) {
+    private static final String CONSENT = "consent";
+
     Hash propose(Propose call, CallContext context) throws ContractRevert {
         Terms terms = call.terms();
         PollForm.check(terms, context.timestamp());
@@ -75,7 +77,13 @@ record ProposalRules(PollTables tables) {
         requireDecision(context, call.organisation());
         require(call.terms().equals(head.terms()), new OtherTerms());
         Seat seat = new Seat(trustee, call.organisation(), context.sender(), call.service());
-        tables.seats().put(context, new Numbered(call.poll(), trustee), seat);
+        Numbered place = new Numbered(call.poll(), trustee);
+        if (!tables.seats().get(context, place).equals(Optional.of(seat))) {
+            context.requireNotOvertaken(
+                    CONSENT, tables.seats().stateKey(place)); // or a replaced service would come back
+            context.noteAct(CONSENT, tables.seats().stateKey(place));
+        }
+        tables.seats().put(context, place, seat);
         context.emit(new Consented(call.poll(), call.organisation()));
         if (head.phase() == Phase.PROPOSED
                 && tables.seatsOf(context, call.poll()).size()
@@ -134,11 +142,14 @@ record ProposalRules(PollTables tables) {
             require(context.organisation().orElse(organisation).equals(organisation), new NotATrustee());
             return;
         }
+        require(isFromGovernor(context, organisation), new NotATrustee());
+    }
+
+    static boolean isFromGovernor(CallContext context, String organisation) throws ContractRevert {
         List<Governor> governors =
                 context.query(new GovernanceContract.Status()).governance().governors();
-        boolean isItsGovernor = governors.stream()
+        return governors.stream()
                 .anyMatch(governor -> governor.account().equals(context.sender())
                         && governor.name().equals(organisation));
-        require(isItsGovernor, new NotATrustee());
     }
 }
