@@ -107,6 +107,7 @@ public final class CarePart {
                                 CareCase.OPEN_BY_PERSON,
                                 request.staff().orElseThrow().person())
                         .stream()
+                        .filter(kept -> steps.isInTeam(request, kept.now()))
                         .map(views::forTeam)
                         .sorted(Comparator.comparing(CaseView::name).thenComparing(CaseView::due))
                         .toList());

@@ -9,6 +9,7 @@ import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Staff;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contracts.agreement.TermsRecords.AgreementOf;
 import org.tallystick.contracts.agreement.TermsRecords.AgreementRow;
 import org.tallystick.contracts.agreement.TermsRecords.Particulars;
@@ -49,9 +50,19 @@ record CareParties(Kit kit) {
         return kit.lists().select(CARE_AGREEMENTS.formatted(column), row -> Hash.fromHex(row.getString(1)), party);
     }
 
+    /** An agreement stays on the ledger when a party is removed, but that party takes no case and no bill any more. */
     private Stream<AgreementRow> notEnded(List<Hash> agreements) {
         LocalDate today = Town.day(kit.now());
-        return agreements.stream().map(this::rowOf).filter(row -> !row.lastDay().isBefore(today));
+        return agreements.stream()
+                .map(this::rowOf)
+                .filter(row -> !row.lastDay().isBefore(today) && isMember(row.client()) && isMember(row.supplier()));
+    }
+
+    private boolean isMember(Party party) {
+        return !kit.ledger().genesis().lists(MembersContract.ID)
+                || kit.query(new MembersContract.AllMembers())
+                        .find(party.host())
+                        .isPresent();
     }
 
     List<CareParty> insurers() {
@@ -68,6 +79,11 @@ record CareParties(Kit kit) {
                 .filter(row -> row.client().name().equals(insurer))
                 .map(AgreementRow::supplier)
                 .filter(party -> !party.isOutside() && !party.name().equals(kit.organisation())));
+    }
+
+    void requireColleague(String other, String insurer) {
+        Operation.require(
+                colleaguesAt(insurer).stream().anyMatch(known -> known.id().equals(other)), "NoCareAgreement");
     }
 
     private List<CareParty> named(Stream<Party> parties) {

@@ -52,15 +52,25 @@ record CareSteps(Kit kit, CareCases cases, CareParties parties, BilledCare bille
 
     /** To staff of other cases it does not exist. */
     CareActor actorOf(Request request, CareCase care) {
+        CareActor actor = rolesIn(request, care);
+        Operation.require(actor.isOffice() || actor.isCarer() || actor.isMidwife(), "NotFound");
+        return actor;
+    }
+
+    /** A place in a team counts only while its holder has the role for that place. */
+    boolean isInTeam(Request request, CareCase care) {
+        CareActor actor = rolesIn(request, care);
+        return actor.isCarer() || actor.isMidwife();
+    }
+
+    private CareActor rolesIn(Request request, CareCase care) {
         AccountId key = request.caller();
         Hash person = request.staff().orElseThrow().person();
-        CareActor actor = new CareActor(
+        return new CareActor(
                 person,
                 kit.hasRole(key, CarePart.OFFICE),
                 care.team().carers().contains(person) && kit.hasRole(key, CarePart.CARER),
                 care.team().midwife().equals(Optional.of(person)) && kit.hasRole(key, CarePart.MIDWIFE));
-        Operation.require(actor.isOffice() || actor.isCarer() || actor.isMidwife(), "NotFound");
-        return actor;
     }
 
     KeptCase open(OpenCareCase open, WriteRequest request) {
@@ -200,10 +210,19 @@ record CareSteps(Kit kit, CareCases cases, CareParties parties, BilledCare bille
         } else if (step instanceof CloseCase) {
             return care.closed();
         } else if (step instanceof HandCaseOver) {
-            return care.course().departure().isPresent() ? care : care.handedOver(Handovers.newCode());
+            return care.course().departure().isPresent() ? care : handedOver(care);
         }
         Operation.require(!billed.of(care).isUnderWay(), "CareBeingBilled");
         return care.in(Phase.ON_PAPER);
+    }
+
+    /** A handover is final, and the organisation that the mother has chosen may have left since. */
+    private CareCase handedOver(CareCase care) {
+        care.keys()
+                .move()
+                .ifPresent(wish ->
+                        parties.requireColleague(wish.to(), care.mother().insurer()));
+        return care.handedOver(Handovers.newCode());
     }
 
     private CareCase withMother(Hash id, CareCase care, Mother next) {

@@ -70,11 +70,8 @@ record MotherDesk(Kit kit, CareCases cases, CareParties parties) {
         wish.consent().ifPresent(consent -> {
             Operation.require(kept.version().number() < MAX_VERSIONS, "CareLogFull");
             requireHers(consent, care, request);
-            Operation.require(
-                    parties.colleaguesAt(care.mother().insurer()).stream()
-                            .anyMatch(other ->
-                                    other.id().equals(consent.statement().recipient())),
-                    "NoCareAgreement");
+            parties.requireColleague(
+                    consent.statement().recipient(), care.mother().insurer());
         });
         Optional<MoveWish> move = wish.consent().map(consent -> new MoveWish(consent, care.summary()));
         return kept.save(care.withKeys(care.keys().withMove(move)), request);

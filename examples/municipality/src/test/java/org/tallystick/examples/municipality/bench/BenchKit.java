@@ -16,6 +16,7 @@ import org.tallystick.api.ProofResult;
 import org.tallystick.application.Dossiers;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Lists;
+import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Query;
@@ -28,13 +29,20 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
+import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
+import org.tallystick.model.Validator;
 import org.tallystick.proof.Proof;
 import org.tallystick.testkit.ContractBench;
 
 /** The kit of one organisation's node on a bench. */
 public final class BenchKit implements Kit {
+    private static final Genesis CLOSED_NETWORK = closedNetwork();
+
     /** The town's organisation. */
     public static final String TOWN = ContractBench.ORGANISATION;
 
@@ -91,7 +99,7 @@ public final class BenchKit implements Kit {
         return URI.create("http://127.0.0.1");
     }
 
-    /** It has only the chain's id, its head and the codecs. */
+    /** It has only the chain's id, its head, the codecs, and a genesis that lists members. */
     @Override
     public Ledger ledger() {
         LedgerState state = only(LedgerState.class, Map.of("codec", given -> BenchLedger.codecOf((Class<?>) given[0])));
@@ -100,12 +108,27 @@ public final class BenchKit implements Kit {
                 Map.of(
                         "chainId",
                         none -> ContractBench.CHAIN,
+                        "genesis",
+                        none -> CLOSED_NETWORK,
                         "state",
                         none -> state,
                         "head",
                         none -> head(),
                         "prove",
                         none -> emptyProof()));
+    }
+
+    private static Genesis closedNetwork() {
+        Governor governor = new Governor("bench", AccountCodec.idOf(keyOf("governor")), keyOf("recovery"));
+        return Genesis.builder("bench", "none", Instant.EPOCH)
+                .validator(new Validator("bench", keyOf("votes"), new NodeId(keyOf("node"))))
+                .governance(new Governance(List.of(governor), 1, 1))
+                .closedNetwork()
+                .build();
+    }
+
+    private static PublicKey keyOf(String use) {
+        return PrivateKey.fromSeed(Sha256.hash(Bytes.utf8(use)).toArray()).publicKey();
     }
 
     /** A bench has no blocks, so this proves nothing. */

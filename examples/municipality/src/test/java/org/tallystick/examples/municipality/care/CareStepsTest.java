@@ -7,6 +7,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.tallystick.contract.access.AccessContract.GrantToGuest;
+import org.tallystick.contract.access.AccessContract.Holder;
+import org.tallystick.contract.access.AccessContract.Terms;
 import org.tallystick.examples.municipality.care.BenchCare.BenchCase;
 import org.tallystick.examples.municipality.care.CareCase.CareTeam;
 import org.tallystick.examples.municipality.care.CareCase.Phase;
@@ -45,6 +48,15 @@ class CareStepsTest {
         bench.home.refuses("NotAllowed", bench.home.budgetHolder(0), new ShowCareCase(care.id()));
         bench.change(bench.office, care, new CloseCase());
         assertThat(bench.home.call(bench.carer, new MyCareCases())).isEmpty();
+    }
+
+    @Test
+    void aFormerCarerWithAnotherRoleListsNoneOfHerCases() {
+        bench.home.dismiss(bench.carer, CarePart.CARER);
+        bench.region.decide(new GrantToGuest(new Holder(CarePart.MIDWIFE, bench.carer, "wieg"), Terms.UNLIMITED));
+
+        assertThat(bench.home.call(bench.carer, new MyCareCases())).isEmpty();
+        assertThat(bench.home.call(bench.midwife, new MyCareCases())).hasSize(1);
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contracts.agreement.WorkRecords.DisputeGround;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
@@ -63,6 +64,16 @@ class HandoversTest {
         first.home.call(care.phone(), new WishCareMove(Optional.of(first.consent(care, List.of(), "ooievaar"))));
         first.home.call(care.phone(), new WishCareMove(Optional.empty()));
         first.refuses("NoMoveConsent", first.office, care, new HandCaseOver());
+    }
+
+    @Test
+    void noCaseGoesToAnOrganisationThatWasRemoved() {
+        first.home.call(care.phone(), new WishCareMove(Optional.of(first.consent(care, List.of(), "ooievaar"))));
+
+        first.region.decide(new MembersContract.RemoveOrganisation("ooievaar"));
+
+        first.refuses("NoCareAgreement", first.office, care, new HandCaseOver());
+        assertThat(first.phoneOf(care).colleagues()).isEmpty();
     }
 
     @Test
