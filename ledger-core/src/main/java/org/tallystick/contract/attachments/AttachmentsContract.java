@@ -63,6 +63,7 @@ public final class AttachmentsContract extends AttachmentRecords {
 
     private static final String ADDRESSEE_TAG = "tallystick/addrs";
     private static final String CLASS_CHANGE = "class";
+    private static final String EXTENSION = "extension";
     private static final String HOLD = "hold for ";
     private static final int MAX_GRANTS = 32;
     private static final int MAX_HOLDS = 8;
@@ -291,16 +292,10 @@ public final class AttachmentsContract extends AttachmentRecords {
         }
         StoredClass next = new StoredClass(call.days(), call.callOffHours(), noOrderBefore, named, old.grants());
         if (!next.equals(old)) {
-            changeClass(context, CLASS_CHANGE, dataClass);
+            Acts.replace(context, CLASS_CHANGE, classes.stateKey(dataClass));
         }
         classes.put(context, dataClass, next);
         organisations.put(context, new Responsible(dataClass.organisation()), true);
-    }
-
-    /** An old order or proposal undoes no later change of the same kind. */
-    private void changeClass(CallContext context, String kind, DataClass dataClass) throws ContractRevert {
-        Acts.requireNotOverruled(context, kind, classes.stateKey(dataClass));
-        Acts.noteWithRank(context, kind, classes.stateKey(dataClass));
     }
 
     /** Lets the nodes that a call names check in, and returns each with its organisation. */
@@ -334,7 +329,8 @@ public final class AttachmentsContract extends AttachmentRecords {
         StoredClass old = holders().stored(context, call.dataClass());
         ReadGrant added = call.grant();
         if (!old.grants().contains(added)) {
-            changeClass(context, "reading by " + added.role() + " for " + added.purpose(), call.dataClass());
+            String kind = "reading by " + added.role() + " for " + added.purpose();
+            Acts.replace(context, kind, classes.stateKey(call.dataClass()));
         }
         List<ReadGrant> grants = new ArrayList<>(old.grants());
         grants.removeIf(
@@ -421,7 +417,10 @@ public final class AttachmentsContract extends AttachmentRecords {
     private void keepUntil(KeepUntil call, CallContext context) throws ContractRevert {
         Registration old = entries().live(context, call.commitment());
         requireController(context, old.terms().dataClass());
-        if (call.until().isBefore(old.until())) {
+        if (call.until().isAfter(old.until())) {
+            Acts.noteWithRank(context, EXTENSION, call.commitment().toBytes());
+        } else if (call.until().isBefore(old.until())) {
+            Acts.requireNotOverruled(context, EXTENSION, call.commitment().toBytes());
             Instant now = context.timestamp();
             Instant earliest =
                     holders().stored(context, old.terms().dataClass()).earliestErasure(now);

@@ -14,6 +14,7 @@ import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateValue;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.token.TokenContract;
+import org.tallystick.internal.contract.Acts;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Economy;
@@ -129,6 +130,7 @@ public final class FeesContract extends RecordContract {
     /** The backlog starts afresh: under a shorter doubling time the old one would make the price jump. */
     private void setTerms(SetFeeTerms call, CallContext context) throws ContractRevert {
         require(context.sender().equals(GovernanceContract.ACCOUNT), new GovernorsOnly());
+        Acts.replace(context, "terms", tariff.stateKey());
         Hash asset = tariff.get(context).orElseThrow().asset();
         tariff.set(context, new Tariff(asset, call.terms(), context.timestamp(), 0));
         context.emit(new FeeTermsSet(call.terms()));

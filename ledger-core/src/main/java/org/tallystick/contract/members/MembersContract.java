@@ -62,6 +62,7 @@ public final class MembersContract extends QuotaRecords {
     private static final String ORGANISATION_REMOVED = "organisation removed";
     private static final String NODE_REMOVED = "node removed";
     private static final String ACCOUNT_REMOVED = "account removed";
+    private static final String QUOTA = "quota";
 
     /** Admits an organisation, without nodes and accounts. Nothing changes if it is a member. */
     @Label(in = "en", value = "Admit the organisation {name}.")
@@ -413,6 +414,7 @@ public final class MembersContract extends QuotaRecords {
 
     private void setDefaultQuota(SetDefaultQuota call, CallContext context) throws ContractRevert {
         require(byGovernors(context), new QuotaNeedsGovernors());
+        Acts.replace(context, QUOTA, defaultQuota.stateKey());
         defaultQuota.set(context, call.quota());
         context.emit(new QuotaSet(Optional.empty(), Optional.of(call.quota())));
     }
@@ -421,6 +423,7 @@ public final class MembersContract extends QuotaRecords {
         require(byGovernors(context), new QuotaNeedsGovernors());
         Payer payer = Payer.of(
                 find(MembersState.directory(context), call.organisation()).name());
+        Acts.replace(context, QUOTA, quotas.stateKey(payer));
         quotas.update(context, payer, Limits.NONE, limits -> limits.withQuota(call.quota()));
         context.emit(new QuotaSet(Optional.of(payer), call.quota()));
     }
@@ -429,6 +432,7 @@ public final class MembersContract extends QuotaRecords {
         String name = find(MembersState.directory(context), call.organisation()).name();
         requireGatekeeper(context, name);
         Payer payer = new Payer(Payer.Purpose.CALLS, name, call.account());
+        Acts.replace(context, "account " + QUOTA, quotas.stateKey(payer));
         if (call.account().isPresent()) {
             requireOwn(
                     context, MembersState.organisationOf(context, call.account().get()), name);

@@ -103,6 +103,12 @@ public final class Acts {
         context.requireNotOvertaken(isProposal ? kind + BY_GOVERNORS : kind, subject);
     }
 
+    /** For a call that replaces a value: {@link #requireNotOverruled}, and then {@link #noteWithRank}. */
+    public static void replace(CallContext context, String kind, Bytes subject) throws ContractRevert {
+        requireNotOverruled(context, kind, subject);
+        noteWithRank(context, kind, subject);
+    }
+
     private static Bytes keyOf(String kind, Bytes subject) {
         Bytes matter = new CanonicalWriter(2 * Hash.SIZE)
                 .hash(Sha256.hash(Bytes.utf8(kind)))

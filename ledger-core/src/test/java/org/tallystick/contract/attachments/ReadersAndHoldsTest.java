@@ -3,6 +3,7 @@ package org.tallystick.contract.attachments;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -18,6 +19,7 @@ import org.tallystick.contract.approvals.ApprovalsContract.Run;
 import org.tallystick.contract.attachments.AttachmentRecords.AllowReading;
 import org.tallystick.contract.attachments.AttachmentRecords.AlreadyErased;
 import org.tallystick.contract.attachments.AttachmentRecords.Expire;
+import org.tallystick.contract.attachments.AttachmentRecords.KeepUntil;
 import org.tallystick.contract.attachments.AttachmentRecords.MayNotRead;
 import org.tallystick.contract.attachments.AttachmentRecords.OutOfBounds;
 import org.tallystick.contract.attachments.AttachmentRecords.ReadGrant;
@@ -155,6 +157,16 @@ class ReadersAndHoldsTest extends RegisterBench {
 
         bench.order(lawyers, new SetHold(note, "case 1", false));
         assertThat(entry(note).holds()).isEmpty();
+    }
+
+    @Test
+    void anOldOrderCutsNoTermThatWasExtendedSince() throws ContractRevert {
+        Hash note = register(NOTES);
+        Instant until = entry(note).until();
+        Run waiting = bench.approve(officeWith(AttachmentsContract.CONTROLLER), new KeepUntil(note, until));
+        bench.call(officer, new KeepUntil(note, until.plus(TERM)));
+
+        assertOvertaken(parent, waiting);
     }
 
     @Test

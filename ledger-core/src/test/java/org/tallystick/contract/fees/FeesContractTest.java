@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -12,13 +13,17 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.EncodedCall;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.fees.FeesContract.AllowanceUse;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.contract.token.TokenContract.Transfer;
 import org.tallystick.crypto.PrivateKey;
@@ -209,6 +214,31 @@ class FeesContractTest {
         bench.decide(new FeesContract.SetFeeTerms(TERMS));
 
         assertThat(bench.query(new FeesContract.CurrentTariff()).terms()).isEqualTo(TERMS);
+    }
+
+    @Test
+    void anOldProposalReplacesNoLaterTerms() throws ContractRevert {
+        List<Governor> governors = Stream.of("chair", "alice", "bob")
+                .map(name -> new Governor(
+                        name,
+                        id(name),
+                        PrivateKey.fromSeed(id(name).hash().toArray()).publicKey()))
+                .sorted(Comparator.comparing(Governor::account))
+                .toList();
+        ContractBench council = new ContractBench(founding()
+                .governance(new Governance(governors, 2, 2))
+                .economy(economy)
+                .build());
+        governors.forEach(governor -> council.account(governor.name()));
+        AccountId proposer = governors.get(2).account();
+        EncodedCall dear = EncodedCall.of(new FeesContract().codec(), new FeesContract.SetFeeTerms(UNAFFORDABLE));
+        Proposal old = Proposal.of(0, council.now().plus(Duration.ofDays(9)), List.of(dear));
+        Hash waiting = council.call(proposer, new GovernanceContract.Propose(old));
+        council.decide(new FeesContract.SetFeeTerms(TERMS));
+
+        council.call(governors.get(0).account(), new GovernanceContract.Approve(proposer, waiting));
+
+        assertThat(council.events()).contains(new GovernanceContract.Postponed(waiting, "fees", "overtaken"));
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,6 +40,10 @@ import org.tallystick.contract.members.MembersContract.AdmitOrganisation;
 import org.tallystick.contract.members.MembersContract.RemoveAccount;
 import org.tallystick.contract.members.MembersContract.RemoveNode;
 import org.tallystick.contract.members.MembersContract.RemoveOrganisation;
+import org.tallystick.contract.members.QuotaRecords.Quota;
+import org.tallystick.contract.members.QuotaRecords.SetAccountQuota;
+import org.tallystick.contract.members.QuotaRecords.SetDefaultQuota;
+import org.tallystick.contract.members.QuotaRecords.SetQuota;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -180,6 +185,20 @@ class LateVotesTest extends GovernedBench {
         late = propose(new AppointDevice("assen", clerk));
         decide(new WithdrawDevice("assen", clerk));
         assertOvertaken(late, "approvals");
+    }
+
+    @Test
+    void anOldQuotaReplacesNoLaterOne() throws ContractRevert {
+        List<Function<Quota, Call<?>>> settings = List.of(
+                SetDefaultQuota::new,
+                quota -> new SetQuota("assen", Optional.of(quota)),
+                quota -> new SetAccountQuota("assen", Optional.of(clerk), Optional.of(quota)));
+        for (Function<Quota, Call<?>> setting : settings) {
+            Approve late = propose(setting.apply(Quota.DEFAULT));
+            decide(setting.apply(new Quota(1L << 30, 1L << 30)));
+
+            assertOvertaken(late, "members");
+        }
     }
 
     @Test
