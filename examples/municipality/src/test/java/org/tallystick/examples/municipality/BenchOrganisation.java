@@ -95,6 +95,11 @@ public final class BenchOrganisation {
         return service.call(caller, operation);
     }
 
+    /** The same from an address that keys can share. */
+    public <R> R callFrom(String address, AccountId caller, Operation<R> operation) {
+        return service.callFrom(address, caller, operation);
+    }
+
     /** Asserts that an operation is refused for a reason. Returns the values of the refusal. */
     public Map<String, Object> refuses(String reason, AccountId caller, Operation<?> operation) {
         return BenchTown.assertRefused(reason, () -> call(caller, operation));

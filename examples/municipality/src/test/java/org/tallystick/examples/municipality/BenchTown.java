@@ -117,6 +117,11 @@ public final class BenchTown {
         return service.call(caller, operation);
     }
 
+    /** The same from an address that keys can share. */
+    public <R> R callFrom(String address, AccountId caller, Operation<R> operation) {
+        return service.callFrom(address, caller, operation);
+    }
+
     /** An operation of the first officer, who also signs the order that it drafts. */
     public <R> R officer(Operation<R> operation) {
         return call(preparer, operation);

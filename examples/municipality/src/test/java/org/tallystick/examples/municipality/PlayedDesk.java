@@ -59,6 +59,7 @@ public final class PlayedDesk {
     public WriteRequest requestOf(AccountId caller) {
         return played(WriteRequest.class, (method, values) -> switch (method) {
             case "caller" -> caller;
+            case "origin" -> List.of(caller.toString());
             case "staff" -> Optional.empty();
             case "draft" -> {
                 List<Call<?>> calls = List.of((Call<?>[]) values[1]);

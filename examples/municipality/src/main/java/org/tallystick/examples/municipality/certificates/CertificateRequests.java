@@ -19,6 +19,7 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.TypedText;
 import org.tallystick.examples.municipality.Versions;
+import org.tallystick.examples.municipality.WaitingPlaces;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.AnswerCertificateRequest;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.AskForCertificate;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateView;
@@ -34,26 +35,31 @@ import org.tallystick.model.Hash;
 /**
  * Takes and answers the requests of residents. Any key can ask in any name, so a request proves nothing. Paper goes by post to the
  * registered address. A phone gets its certificate when its owner shows an identity card and the request's code at the counter.
- * Strangers can fill the waiting list, and no more.
+ * Strangers share the waiting list by their origins.
  */
-record CertificateRequests(Kit kit, Issuing issuing) {
+record CertificateRequests(Kit kit, Issuing issuing, WaitingPlaces places) {
     static final Duration WAITS_FOR = Duration.ofDays(14);
 
     private static final int MAX_NAME_LENGTH = 100;
     private static final int POINT_BYTES = 33;
     private static final long CODES = 100_000_000;
 
+    CertificateRequests(Kit kit, Issuing issuing) {
+        this(kit, issuing, new WaitingPlaces(CertificateOperations.MAX_WAITING, "CertificateRequestsFull"));
+    }
+
     RequestTicket ask(AskForCertificate wish, WriteRequest request) {
         TownCatalogue.of(kit).requireLatest(wish.kind());
         String name = TypedText.required(wish.name(), MAX_NAME_LENGTH);
         Operation.require(wish.born().getYear() >= 1900 && !wish.born().isAfter(Town.day(kit.now())), "BadDateOfBirth");
         Operation.require(wish.holderKey().stream().allMatch(CertificateRequests::isCompressed), "BadHolderKey");
-        Operation.require(waiting().size() < CertificateOperations.MAX_WAITING, "CertificateRequestsFull");
         String code = String.format(
                 Locale.ROOT, "%08d", Math.floorMod(Secrets.random().word(0), CODES));
         CertificateRequest asked =
                 new CertificateRequest(wish.kind(), name, wish.born(), request.caller(), wish.holderKey(), code);
-        return new RequestTicket(request.draft(Edit.create(asked)).id(), code);
+        Edit<CertificateRequest> edit = Edit.create(asked);
+        places.take(edit.id(), request, this::waiting, () -> request.draft(edit));
+        return new RequestTicket(edit.id(), code);
     }
 
     private static boolean isCompressed(Bytes point) {

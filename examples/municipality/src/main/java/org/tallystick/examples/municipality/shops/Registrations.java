@@ -19,6 +19,7 @@ import org.tallystick.contract.members.MembersContract.OrganisationChoice;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.Business;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.WaitingPlaces;
 import org.tallystick.examples.municipality.shops.ShopOperations.RegisterShop;
 import org.tallystick.examples.municipality.shops.ShopOperations.TurnDownShops;
 import org.tallystick.model.AccountId;
@@ -26,7 +27,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * Lets shops register. Strangers can fill the waiting list and no more, and an invitation gets a shop past a full one. A
+ * Lets shops register. Strangers share the waiting list by their origins, and an invitation gets a shop past a full one. A
  * registration never changes, so the approver sees what the preparer has seen.
  */
 final class Registrations {
@@ -37,8 +38,9 @@ final class Registrations {
     private static final Duration INVITATION_TERM = Duration.ofDays(14);
 
     private final Town town;
+    private final WaitingPlaces places = new WaitingPlaces(ShopOperations.MAX_WAITING, "RegistrationsFull");
 
-    /** One stranger at a time counts the list and joins it. The others try again, and hold no thread meanwhile. */
+    /** One stranger at a time joins the list. The others try again, and hold no thread meanwhile. */
     private final Semaphore openDoor = new Semaphore(1);
 
     Registrations(Town town) {
@@ -55,13 +57,20 @@ final class Registrations {
             draft(registration, choice, request);
             return;
         }
+        requireNew(request.caller()); // before the door too, so that a refused caller keeps no other waiting
+        places.take(
+                registration.id(),
+                request,
+                () -> ShopRegister.registrations(town),
+                () -> join(registration, choice, request));
+    }
+
+    private void join(Edit<Business> registration, Optional<ChooseOrganisation> choice, WriteRequest request) {
         if (!openDoor.tryAcquire()) {
             throw new LedgerBusyException("another shop is registering; try again");
         }
         try {
             requireNew(request.caller());
-            Operation.require(
-                    ShopRegister.registrations(town).size() < ShopOperations.MAX_WAITING, "RegistrationsFull");
             draft(registration, choice, request);
         } finally {
             openDoor.release();

@@ -11,6 +11,7 @@ import org.tallystick.application.WriteRequest;
 import org.tallystick.contracts.agreement.TermsRecords.Particulars;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.WaitingPlaces;
 import org.tallystick.examples.municipality.parties.ParticularsInput;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.ChangeSupplier;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.RegisterSupplier;
@@ -18,12 +19,13 @@ import org.tallystick.examples.municipality.suppliers.SupplierOperations.TurnDow
 import org.tallystick.model.AccountId;
 
 /**
- * Takes the registrations and changes of suppliers. Strangers can fill the waiting list and no more. What waits never changes, so the
+ * Takes the registrations and changes of suppliers. Strangers share the waiting list by their origins. What waits never changes, so the
  * approver sees what the preparer has seen.
  */
 final class SupplierIntake {
     private final Organisation organisation;
     private final OutsideSuppliers suppliers;
+    private final WaitingPlaces places = new WaitingPlaces(SupplierOperations.MAX_WAITING, "SuppliersFull");
 
     /** One caller at a time checks what waits and adds to it. The others try again, and hold no thread meanwhile. */
     private final Semaphore turn = new Semaphore(1);
@@ -39,15 +41,21 @@ final class SupplierIntake {
         Party party = SupplierDossier.partyOf(organisation.id(), key);
         SupplierDossier dossier =
                 new SupplierDossier(party, key, ParticularsInput.checked(wish.particulars()), Secrets.random());
-        inTurn(() -> {
-            boolean isNew = organisation.supplierWith(key).isEmpty()
-                    && suppliers.row(party).isEmpty()
-                    && suppliers.draft(party).isEmpty();
-            Operation.require(isNew, "SupplierKnown");
-            Operation.require(suppliers.registrations().size() < SupplierOperations.MAX_WAITING, "SuppliersFull");
-            request.draft(Edit.create(SupplierDossier.idOf(party), dossier));
-        });
+        Edit<SupplierDossier> registration = Edit.create(SupplierDossier.idOf(party), dossier);
+        Runnable drafting = () -> {
+            requireNew(key, party);
+            request.draft(registration);
+        };
+        requireNew(key, party); // before the turn too, so that a refused caller keeps no other waiting
+        places.take(registration.id(), request, suppliers::registrations, () -> inTurn(drafting));
         return party;
+    }
+
+    private void requireNew(AccountId key, Party party) {
+        boolean isNew = organisation.supplierWith(key).isEmpty()
+                && suppliers.row(party).isEmpty()
+                && suppliers.draft(party).isEmpty();
+        Operation.require(isNew, "SupplierKnown");
     }
 
     void change(ChangeSupplier wish, WriteRequest request) {

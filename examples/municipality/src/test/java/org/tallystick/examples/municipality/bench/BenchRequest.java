@@ -23,13 +23,8 @@ import org.tallystick.examples.municipality.bench.BenchDossiers.Filed;
 import org.tallystick.model.AccountId;
 
 /** One caller's request, or a task of the service, on a bench. */
-record BenchRequest(BenchKit kit, Map<Class<?>, Kind<?>> kinds, AccountId caller) implements WriteRequest {
-    /** Each key has an address of its own. */
-    @Override
-    public List<String> origin() {
-        return List.of(caller.toString());
-    }
-
+record BenchRequest(BenchKit kit, Map<Class<?>, Kind<?>> kinds, AccountId caller, List<String> origin)
+        implements WriteRequest {
     @Override
     public Optional<Staff> staff() {
         return kit.personOf(caller).map(person -> new Staff(person, ""));

@@ -57,14 +57,19 @@ public final class BenchService implements Application.Definition {
     }
 
     /** The answer to a caller's operation. An order that it drafts is signed at once. */
-    @SuppressWarnings("unchecked")
     public <R> R call(AccountId caller, Operation<R> operation) {
+        return callFrom(caller.toString(), caller, operation);
+    }
+
+    /** The same from an address that keys can share. Otherwise each has its own. */
+    @SuppressWarnings("unchecked")
+    public <R> R callFrom(String address, AccountId caller, Operation<R> operation) {
         Served served = operations.get(operation.getClass());
         Operation.require(served != null, "NotFound");
         Operation.require(
                 served.access().accepts(kit, caller) || served.access().perMinute() > 0, "NotAllowed");
         try {
-            return (R) served.handler().handle(operation, new BenchRequest(kit, kinds, caller));
+            return (R) served.handler().handle(operation, new BenchRequest(kit, kinds, caller, List.of(address)));
         } catch (RevertedException e) {
             throw Operation.refusal(e.code());
         } catch (IOException e) {
@@ -111,7 +116,7 @@ public final class BenchService implements Application.Definition {
 
     /** Acts as the service. */
     public Clerk clerk() {
-        return new BenchRequest(kit, kinds, kit.service());
+        return new BenchRequest(kit, kinds, kit.service(), List.of("service"));
     }
 
     @Override

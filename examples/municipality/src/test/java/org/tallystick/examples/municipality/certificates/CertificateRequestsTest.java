@@ -109,6 +109,18 @@ class CertificateRequestsTest {
     }
 
     @Test
+    void oneAddressLeavesPlacesToOthers() {
+        AskForCertificate wish = new AskForCertificate("extract", "N", LocalDate.of(2000, 1, 1), Optional.empty());
+        for (int count = 0; count < CertificateOperations.MAX_WAITING / 5; count++) {
+            counter.service.callFrom("hostile", counter.phone, wish);
+        }
+
+        BenchTown.assertRefused(
+                "CertificateRequestsFull", () -> counter.service.callFrom("hostile", counter.phone, wish));
+        counter.ask(Optional.empty());
+    }
+
+    @Test
     void aRequestIsCheckedBeforeItIsKept() {
         LocalDate born = LocalDate.of(2000, 1, 1);
         Optional<Bytes> paper = Optional.empty();

@@ -93,6 +93,17 @@ class ShopOrdersTest {
     }
 
     @Test
+    void oneAddressLeavesPlacesInTheWaitingListToOthers() {
+        RegisterShop wish = new RegisterShop(DETAILS, Optional.empty());
+        for (int number = 0; number < 10; number++) {
+            town.callFrom("hostile", town.account("false " + number), wish);
+        }
+
+        BenchTown.assertRefused("RegistrationsFull", () -> town.callFrom("hostile", town.account("one more"), wish));
+        people.registered("Eerlijk");
+    }
+
+    @Test
     void ordersThatCouldDoNothingAreRefused() {
         AccountId unknown = town.account("unknown");
 

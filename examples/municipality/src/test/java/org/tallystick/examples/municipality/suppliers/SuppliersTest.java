@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.Orders.Draft;
@@ -14,6 +15,7 @@ import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.TermsRecords.ProfileOf;
 import org.tallystick.examples.municipality.BenchOrganisation;
 import org.tallystick.examples.municipality.BenchRegion;
+import org.tallystick.examples.municipality.BenchTown;
 import org.tallystick.examples.municipality.agreements.BenchTerms;
 import org.tallystick.examples.municipality.demo.SupplierDesk;
 import org.tallystick.examples.municipality.demo.TermsDesk;
@@ -125,6 +127,19 @@ class SuppliersTest {
         assertThat(town.call(town.teamLead(), new ListSuppliers()))
                 .extracting(SupplierView::standing)
                 .containsExactly(SupplierStanding.WAITING, SupplierStanding.ADMITTED);
+    }
+
+    @Test
+    void oneAddressLeavesPlacesToOthersAndGetsItsOwnBack() {
+        IntFunction<Party> stranger =
+                number -> town.callFrom("hostile", region.account("false " + number), new RegisterSupplier(FIRST));
+        List<Party> flood = IntStream.range(0, 10).mapToObj(stranger).toList();
+
+        BenchTown.assertRefused("SuppliersFull", () -> stranger.apply(10));
+        town.call(region.account("honest"), new RegisterSupplier(FIRST));
+
+        town.call(town.budgetHolder(0), new TurnDownSuppliers(flood));
+        assertThat(stranger.apply(10)).isNotIn(flood);
     }
 
     @Test

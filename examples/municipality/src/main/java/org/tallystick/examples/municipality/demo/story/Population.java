@@ -26,6 +26,9 @@ import org.tallystick.model.AccountId;
 /** The schemes, shops and families of the story. Shops are numbered as {@link MadeUpPeople#shop} has them. */
 record Population(
         Scheme kindpakket, Scheme stadjerspas, Scheme schoolCosts, List<StoryShop> shops, List<StoryFamily> families) {
+    /** All register from one address, which gets only a part of the waiting list. */
+    private static final int SHOPS_AT_ONCE = 8;
+
     /** The first families are kept from the daily shopping, so that they have money left for their part in the story. */
     enum Part {
         UNLUCKY,
@@ -44,13 +47,18 @@ record Population(
                         .scheme())
                 .toList();
         Map<Integer, StoryShop> shops = new ConcurrentSkipListMap<>();
-        Lanes.forEach(IntStream.range(0, shopCount).boxed().toList(), number -> {
-            ShopDetails details = MadeUpPeople.shop(number);
-            Scheme scheme = schemes.get(MadeUpPeople.KINDPAKKET.trades().contains(details.trade()) ? 0 : 1);
-            StoryShop shop = StoryShop.register(town, details, scheme);
-            Shopkeepers.admit(town, shop.account(), scheme);
-            shops.put(number, shop);
-        });
+        for (int first = 0; first < shopCount; first += SHOPS_AT_ONCE) {
+            List<Integer> numbers = IntStream.range(first, Math.min(shopCount, first + SHOPS_AT_ONCE))
+                    .boxed()
+                    .toList();
+            Lanes.forEach(numbers, number -> {
+                ShopDetails details = MadeUpPeople.shop(number);
+                Scheme scheme = schemes.get(MadeUpPeople.KINDPAKKET.trades().contains(details.trade()) ? 0 : 1);
+                StoryShop shop = StoryShop.register(town, details, scheme);
+                Shopkeepers.admit(town, shop.account(), scheme);
+                shops.put(number, shop);
+            });
+        }
 
         List<MadeUpFamily> homes = IntStream.range(0, familyCount)
                 .mapToObj(number -> MadeUpPeople.family(number, town.today()))
