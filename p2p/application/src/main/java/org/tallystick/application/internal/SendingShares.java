@@ -11,20 +11,25 @@ import org.tallystick.model.AccountId;
 /**
  * Bounds what callers who are not staff have the service spend of its organisation's quota in a day, whether the transactions succeed
  * or revert: for each key, for each origin of guests, for all guests, and for all known keys. Each bound is a part of what the ledger
- * says is left, so a restart, which forgets the counts, gives only parts of the rest. Keys and origins count for each operation apart,
- * so a thief who has a key cannot use up the operation that stops it. Safe for use by several threads.
+ * says is left, so a restart, which forgets the counts, gives only parts of the rest. The first bytes count for each operation apart,
+ * so a thief who has a key cannot use up the operation that stops it. The rest does not grow with the number of operations.
+ * Safe for use by several threads.
  */
 final class SendingShares {
     /** A key or origin that has used less, some twenty small transactions, goes on longest. */
     static final long MIN_BYTES = 64 << 10;
 
-    /** Beyond that a key gets one of this many parts of what the quota has left, and an origin one of the next. */
+    /** Beyond that a key gets one of this many parts of what the quota has left at one operation, and two at all together. */
     static final int PARTS = 64;
 
+    /** At all operations together. */
     private static final int PARTS_FOR_AN_ORIGIN = 16;
 
-    /** Beyond this many keys and origins, the one that was idle longest is forgotten. */
-    private static final int MAX_SENDERS = 50_000;
+    /** No operation has this name. */
+    private static final String ALL_OPERATIONS = "*";
+
+    /** Beyond this many counts, the one that was idle longest is forgotten. */
+    private static final int MAX_SENDERS = 100_000;
 
     /**
      * A key at one operation.
@@ -37,7 +42,7 @@ final class SendingShares {
         }
     }
 
-    /** A key, or one name of an origin, at one operation. */
+    /** A key, or one name of an origin, at one operation or at all. */
     private record CountedSender(Object keyOrName, String operation) {}
 
     private final LongSupplier bytesLeft;
@@ -57,8 +62,9 @@ final class SendingShares {
         long left = bytesLeft.getAsLong();
         synchronized (this) {
             beginDay(now.truncatedTo(ChronoUnit.DAYS));
-            long ofKey = usedBy(user.key(), user);
-            if (ofKey >= Math.max(MIN_BYTES, left / PARTS)) {
+            long ofKey = usedBy(user.key(), user.operation());
+            boolean hasItsPart = ofKey >= left / PARTS || usedBy(user.key(), ALL_OPERATIONS) >= 2 * (left / PARTS);
+            if (ofKey >= MIN_BYTES && hasItsPart) {
                 return false;
             }
             return user.isGuest() ? hasRoomForGuest(user, left) : hasRoomForKnown(ofKey, left);
@@ -67,13 +73,16 @@ final class SendingShares {
 
     /** Guests together get a third of the quota, and those of modest origins go on until half is used. */
     private boolean hasRoomForGuest(OperationUser guest, long left) {
-        double ofOrigin = guest.origin().stream()
-                .mapToLong(name -> usedBy(name, guest))
+        return usedByOrigin(guest, guest.operation()) < MIN_BYTES
+                ? usedByGuests <= left
+                : usedByOrigin(guest, ALL_OPERATIONS) * PARTS_FOR_AN_ORIGIN < left && usedByGuests <= left / 2;
+    }
+
+    private double usedByOrigin(OperationUser guest, String operation) {
+        return guest.origin().stream()
+                .mapToLong(name -> usedBy(name, operation))
                 .average()
                 .orElseThrow();
-        return ofOrigin < MIN_BYTES
-                ? usedByGuests <= left
-                : ofOrigin * PARTS_FOR_AN_ORIGIN < left && usedByGuests <= left / 2;
     }
 
     /** Known keys together get half of what others have left, and modest ones go on until three quarters are used. */
@@ -81,8 +90,8 @@ final class SendingShares {
         return ofKey < MIN_BYTES ? usedByKnown / 3 <= left : usedByKnown <= left;
     }
 
-    private long usedBy(Object keyOrName, OperationUser user) {
-        return used.getOrDefault(new CountedSender(keyOrName, user.operation()), 0L);
+    private long usedBy(Object keyOrName, String operation) {
+        return used.getOrDefault(new CountedSender(keyOrName, operation), 0L);
     }
 
     private void beginDay(Instant today) {
@@ -100,8 +109,10 @@ final class SendingShares {
         } else {
             usedByKnown += bytes;
         }
-        used.merge(new CountedSender(user.key(), user.operation()), bytes, Long::sum);
-        user.origin().forEach(name -> used.merge(new CountedSender(name, user.operation()), bytes, Long::sum));
+        for (String operation : List.of(user.operation(), ALL_OPERATIONS)) {
+            used.merge(new CountedSender(user.key(), operation), bytes, Long::sum);
+            user.origin().forEach(name -> used.merge(new CountedSender(name, operation), bytes, Long::sum));
+        }
         while (used.size() > MAX_SENDERS) {
             used.remove(used.keySet().iterator().next());
         }

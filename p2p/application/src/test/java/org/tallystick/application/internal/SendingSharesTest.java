@@ -54,6 +54,35 @@ class SendingSharesTest {
         assertThat(shares.hasRoom(SUPPLIER, NOW)).isTrue();
     }
 
+    private void spendAtTenOperations(OperationUser user) {
+        for (int operation = 0; operation < 10; operation++) {
+            spendAll(new OperationUser(user.key(), user.origin(), operation + user.operation()));
+        }
+    }
+
+    @Test
+    void aDozenKeysAtManyOperationsLeaveRoomForABusyOne() {
+        assertThat(shares.hasRoom(SUPPLIER, NOW)).isTrue();
+        shares.charge(SUPPLIER, 2 * SendingShares.MIN_BYTES);
+
+        for (int key = 0; key < 12; key++) {
+            spendAtTenOperations(newKey());
+        }
+
+        assertThat(shares.hasRoom(SUPPLIER, NOW)).isTrue();
+    }
+
+    @Test
+    void oneAddressAtManyOperationsLeavesRoomForItsNeighbours() {
+        for (int key = 0; key < 20; key++) {
+            spendAtTenOperations(newKey("network", "hostile"));
+        }
+
+        OperationUser neighbour = newKey("network", "honest");
+        assertThat(shares.hasRoom(new OperationUser(neighbour.key(), neighbour.origin(), "0Prepare"), NOW))
+                .isTrue();
+    }
+
     @Test
     void knownKeysLeaveAQuarterOfTheQuota() {
         for (int key = 0; key < 2_000; key++) {
