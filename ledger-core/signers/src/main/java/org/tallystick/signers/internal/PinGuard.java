@@ -67,7 +67,7 @@ final class PinGuard {
 
     private DeviceException rejected(String reason, Path note, List<String> noted) {
         String further = noted.size() >= MAX_REJECTIONS ? " and " + note + " is deleted" : "";
-        return new DeviceException(reason + "; it is not tried again until " + pinFile + " is written anew" + further);
+        return new DeviceException(reason + "; it is not tried again until " + pinFile + " is rewritten" + further);
     }
 
     private String version() {
