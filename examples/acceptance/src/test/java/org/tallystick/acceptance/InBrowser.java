@@ -56,10 +56,14 @@ abstract class InBrowser {
                 .waitFor();
     }
 
+    /** A browser that has stored nothing yet. */
+    BrowserContext newProfile(String language, int width) {
+        return browser.newContext(
+                new Browser.NewContextOptions().setLocale(language).setViewportSize(width, 800));
+    }
+
     Page visitor(String language, int width, String address) {
-        Page page = browser.newContext(
-                        new Browser.NewContextOptions().setLocale(language).setViewportSize(width, 800))
-                .newPage();
+        Page page = newProfile(language, width).newPage();
         page.onPageError(errors::add);
         page.onConsoleMessage(message -> {
             if (message.type().equals("error") && !message.text().startsWith("Failed to load resource")) {

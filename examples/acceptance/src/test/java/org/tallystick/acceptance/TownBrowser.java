@@ -62,6 +62,16 @@ abstract class TownBrowser extends InBrowser {
               navigator.mediaDevices.getUserMedia = async () => canvas.captureStream();
             }""";
 
+    /** Sets the clock of a page on by some milliseconds. Unlike Playwright's clock it leaves the timers as they are. */
+    private static final String SHIFT_CLOCK = """
+            (millis => {
+              const systemNow = Date.now;
+              Date.now = () => systemNow() + millis;
+              Date = new Proxy(Date, {
+                construct: (real, given, target) => Reflect.construct(real, given.length ? given : [real.now()], target),
+              });
+            })""";
+
     private static final Map<Cast, MadeUpTown> SHARED = new ConcurrentHashMap<>();
 
     final MadeUpTown town;
@@ -89,6 +99,14 @@ abstract class TownBrowser extends InBrowser {
     void nothingWentWrong() {
         browser.contexts().forEach(BrowserContext::close);
         assertThat(errors).isEmpty();
+    }
+
+    /** Its clock shows the town's time, which earlier tests may have moved on to another day. */
+    @Override
+    BrowserContext newProfile(String language, int width) {
+        BrowserContext profile = super.newProfile(language, width);
+        profile.addInitScript(SHIFT_CLOCK + "(" + (town.now().toEpochMilli() - System.currentTimeMillis()) + ")");
+        return profile;
     }
 
     /** Chooses {@code en} or {@code nl}. */

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.CDPSession;
 import com.microsoft.playwright.Page;
@@ -337,8 +336,7 @@ class TownVoteIT extends TownBrowser {
     }
 
     private Page visit(String address, String script) {
-        BrowserContext context = browser.newContext(
-                new Browser.NewContextOptions().setLocale(language).setViewportSize(width(), 800));
+        BrowserContext context = newProfile(language, width());
         context.onWebError(error -> errors.add(error.error()));
         context.onRequest(requests::add);
         context.addInitScript(OTHER_TIMERS + script);

@@ -70,6 +70,9 @@ public final class MadeUpTown implements AutoCloseable {
     /** The directory, in the town's, where libraries unpack their native code. A killed process leaves that behind. */
     public static final String NATIVE = "native";
 
+    /** A Wednesday morning, far from the end of a day, a month and a year, and from a change of the clocks. */
+    private static final Instant TEMPORARY_START = Instant.parse("2026-05-13T07:00:00Z");
+
     private final Path directory;
     private final Cast cast;
     private final Set<String> inProcesses;
@@ -134,10 +137,15 @@ public final class MadeUpTown implements AutoCloseable {
         }
     }
 
-    /** The same for any cast, in a temporary directory, for tests. It ends, and its directory goes, with the JVM. */
+    /**
+     * The same for any cast, in a temporary directory, for tests. Its clock always begins on the same morning, so a test does not
+     * depend on when it runs. It ends, and its directory goes, with the JVM.
+     */
     public static MadeUpTown startTemporary(Cast cast) {
         try {
-            MadeUpTown town = start(Files.createTempDirectory("town"), cast);
+            Path directory = Files.createTempDirectory("town");
+            new SharedClock(directory).advance(Duration.between(Instant.now(), TEMPORARY_START));
+            MadeUpTown town = start(directory, cast);
             Runtime.getRuntime().addShutdownHook(new Thread(town::closeAndDelete));
             return town;
         } catch (IOException e) {
