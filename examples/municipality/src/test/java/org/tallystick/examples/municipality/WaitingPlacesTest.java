@@ -1,0 +1,107 @@
+package org.tallystick.examples.municipality;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.tallystick.application.Dossiers.Stage;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.Request;
+import org.tallystick.application.Staff;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.gateway.WebApplication.OperationRejectedException;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+
+class WaitingPlacesTest {
+    private static final int PLACES = 100;
+    private static final String FULL = "ListFull";
+
+    private record Stranger(List<String> origin) implements Request {
+        @Override
+        public AccountId caller() {
+            return new AccountId(Hash.ZERO);
+        }
+
+        @Override
+        public Optional<Staff> staff() {
+            return Optional.empty();
+        }
+    }
+
+    private final List<Version<String>> waiting = new ArrayList<>();
+    private WaitingPlaces places = new WaitingPlaces(PLACES, FULL);
+    private int dossiers;
+
+    private Hash newDossier() {
+        return Sha256.hash(Bytes.utf8("dossier " + dossiers++));
+    }
+
+    private void take(Hash dossier, String address, Runnable drafting) {
+        places.take(dossier, new Stranger(List.of(address)), () -> waiting, drafting);
+    }
+
+    /** Makes drafts until one is refused, and counts them. */
+    private int draftAll(String address) {
+        for (int made = 0; made <= PLACES; made++) {
+            Hash dossier = newDossier();
+            Version<String> draft = new Version<>(dossier, 1, Hash.ZERO, Instant.EPOCH, Stage.DRAFT, false, "");
+            try {
+                take(dossier, address, () -> waiting.add(draft));
+            } catch (OperationRejectedException e) {
+                assertThat(e).hasMessageContaining(FULL);
+                return made;
+            }
+        }
+        throw new AssertionError("no draft was refused");
+    }
+
+    @Test
+    void oneAddressGetsAFifthAndTheNextAFifthOfTheRest() {
+        assertThat(draftAll("first")).isEqualTo(20);
+        assertThat(draftAll("second")).isEqualTo(16);
+    }
+
+    @Test
+    void allAddressesTogetherFillTheListAndNoMore() {
+        for (int number = 0; number < PLACES; number++) {
+            draftAll("address " + number);
+        }
+
+        assertThat(waiting).hasSize(PLACES);
+    }
+
+    @Test
+    void aDraftThatLeavesTheListFreesItsPlace() {
+        draftAll("first");
+        waiting.subList(0, 5).clear();
+
+        assertThat(draftAll("first")).isEqualTo(5);
+    }
+
+    @Test
+    void afterARestartAnAddressGetsItsPartOfTheRest() {
+        draftAll("first");
+        places = new WaitingPlaces(PLACES, FULL);
+
+        assertThat(draftAll("first")).isEqualTo(16);
+    }
+
+    @Test
+    void aDraftHoldsItsPlaceWhileItIsMadeAndGivesItBackIfThatFails() {
+        places = new WaitingPlaces(1, FULL);
+
+        assertThatIllegalStateException()
+                .isThrownBy(() -> take(newDossier(), "first", () -> {
+                    assertThat(draftAll("second")).isZero();
+                    throw new IllegalStateException("the ledger is away");
+                }));
+
+        assertThat(draftAll("second")).isOne();
+    }
+}
