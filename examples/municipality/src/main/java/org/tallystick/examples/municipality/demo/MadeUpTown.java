@@ -71,7 +71,7 @@ public final class MadeUpTown implements AutoCloseable {
     public static final String NATIVE = "native";
 
     /** A Wednesday morning, far from the end of a day, a month and a year, and from a change of the clocks. */
-    private static final Instant TEMPORARY_START = Instant.parse("2026-05-13T07:00:00Z");
+    private static final Instant FIRST_MORNING = Instant.parse("2026-05-13T07:00:00Z");
 
     private final Path directory;
     private final Cast cast;
@@ -121,12 +121,15 @@ public final class MadeUpTown implements AutoCloseable {
         }
     }
 
-    /** A town in this JVM that serves. */
+    /** A town in this JVM that serves. A new one always begins on the same morning, so a test does not depend on when it runs. */
     public static MadeUpTown start(Path directory) throws IOException {
         return start(directory, Cast.BENEFITS_ONLY);
     }
 
     private static MadeUpTown start(Path directory, Cast cast) throws IOException {
+        if (!SharedClock.existsIn(directory)) {
+            new SharedClock(Files.createDirectories(directory)).advance(Duration.between(Instant.now(), FIRST_MORNING));
+        }
         MadeUpTown town = new MadeUpTown(directory, cast, Set.of());
         try {
             town.open(step -> {});
@@ -137,15 +140,10 @@ public final class MadeUpTown implements AutoCloseable {
         }
     }
 
-    /**
-     * The same for any cast, in a temporary directory, for tests. Its clock always begins on the same morning, so a test does not
-     * depend on when it runs. It ends, and its directory goes, with the JVM.
-     */
+    /** The same for any cast, in a temporary directory, for tests. It ends, and its directory goes, with the JVM. */
     public static MadeUpTown startTemporary(Cast cast) {
         try {
-            Path directory = Files.createTempDirectory("town");
-            new SharedClock(directory).advance(Duration.between(Instant.now(), TEMPORARY_START));
-            MadeUpTown town = start(directory, cast);
+            MadeUpTown town = start(Files.createTempDirectory("town"), cast);
             Runtime.getRuntime().addShutdownHook(new Thread(town::closeAndDelete));
             return town;
         } catch (IOException e) {
