@@ -118,6 +118,11 @@ final class AgreementHashes {
         return finish(ofPeriod("silence", entry));
     }
 
+    /** Holds the number of the member that has acknowledged a statement, plus one. */
+    static Hash acknowledger(Hash work) {
+        return finish(begin("acknowledger").hash(work));
+    }
+
     /** Counts the invoices and credit notes of a supplier in a year. */
     static Hash series(Party supplier, int year) {
         return finish(begin("series").text(supplier.name()).i32(year));

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contracts.agreement.InvoiceRecords.IssueInvoice;
@@ -26,18 +27,19 @@ record Errands(AgreementTables tables) {
     /** Each read is this many times as long as the last. So the usual answer, in which nothing is due, is cheap. */
     private static final int GROWTH = 10;
 
-    List<Errand> due(ErrandsOf query, StateReader state) {
+    List<Errand> due(ErrandsOf query, StateReader state) throws ContractRevert {
         String host = query.host().host();
         List<Errand> errands = new ArrayList<>();
-        List<Hash> toAnnounce = toAnnounce(state, dueIn(state, host, WorkState.ACKNOWLEDGED, query.now()));
+        List<Hash> toAnnounce =
+                toAnnounce(state, forSilence(state, dueIn(state, host, WorkState.ACKNOWLEDGED, query.now())));
         if (!toAnnounce.isEmpty()) {
             errands.add(new AnnounceSilence(toAnnounce));
         }
-        List<Hash> silent = dueIn(state, host, WorkState.NOTICED, running(state, query.now())).stream()
-                .filter(work -> !tables.isSuspended(state, work.value().supplier()))
-                .limit(WorkRecords.MAX_WORKS)
-                .map(work -> work.key())
-                .toList();
+        List<Hash> silent =
+                forSilence(state, dueIn(state, host, WorkState.NOTICED, running(state, query.now()))).stream()
+                        .limit(WorkRecords.MAX_WORKS)
+                        .map(work -> work.key())
+                        .toList();
         if (!silent.isEmpty()) {
             errands.add(new AcceptBySilence(silent));
         }
@@ -51,6 +53,19 @@ record Errands(AgreementTables tables) {
         return errands;
     }
 
+    /** Without those of a suspended supplier or a removed client. */
+    private List<StateMap.Entry<Hash, WorkRow>> forSilence(StateReader state, List<StateMap.Entry<Hash, WorkRow>> due)
+            throws ContractRevert {
+        Acknowledgers acknowledgers = new Acknowledgers(tables);
+        List<StateMap.Entry<Hash, WorkRow>> kept = new ArrayList<>();
+        for (StateMap.Entry<Hash, WorkRow> work : due) {
+            if (!tables.isSuspended(state, work.value().supplier()) && acknowledgers.canObject(state, work.key())) {
+                kept.add(work);
+            }
+        }
+        return kept;
+    }
+
     /** Those that together stay within what silence accepts of their periods. */
     private List<Hash> toAnnounce(StateReader state, List<StateMap.Entry<Hash, WorkRow>> acknowledged) {
         TreeMap<Hash, Long> planned = new TreeMap<>();
@@ -59,8 +74,7 @@ record Errands(AgreementTables tables) {
             WorkRow work = acknowledged.get(i).value();
             Hash period = AgreementHashes.silentCents(work.entry());
             long taken = planned.containsKey(period) ? planned.get(period) : tables.count(state, period);
-            if (SilenceRules.allows(tables.termsOf(state, work).silence(), work, taken)
-                    && !tables.isSuspended(state, work.supplier())) {
+            if (SilenceRules.allows(tables.termsOf(state, work).silence(), work, taken)) {
                 planned.put(period, taken + work.amount().units());
                 ids.add(acknowledged.get(i).key());
             }

@@ -31,11 +31,13 @@ record SilenceRules(AgreementTables tables, WorkBook works) {
 
     void acknowledge(AcknowledgeWork call, CallContext context) throws ContractRevert {
         Instant now = context.timestamp();
+        Acknowledgers acknowledgers = new Acknowledgers(tables);
         for (Hash id : call.works()) {
             WorkRow work = approvedForClerk(context, id);
             WorkChange change = new WorkChange(work, WorkState.ACKNOWLEDGED).acknowledgedAt(now);
             if (allows(tables.termsOf(context, work).silence(), work, 0)) {
                 change.dueAt(now.plus(UNTIL_NOTICE));
+                acknowledgers.note(context, id, work.client());
             }
             works.write(context, id, change);
         }
@@ -60,6 +62,7 @@ record SilenceRules(AgreementTables tables, WorkBook works) {
 
     void announce(AnnounceSilence call, CallContext context) throws ContractRevert {
         Instant now = context.timestamp();
+        Acknowledgers acknowledgers = new Acknowledgers(tables);
         for (Hash id : call.works()) {
             WorkRow work = tables.work(context, id);
             if (!Signatories.isClerk(context, work.client())) {
@@ -69,7 +72,7 @@ record SilenceRules(AgreementTables tables, WorkBook works) {
             require(!tables.isSuspended(context, work.supplier()), new SupplierSuspended());
             Silence silence = tables.termsOf(context, work).silence();
             long taken = tables.count(context, AgreementHashes.silentCents(work.entry()));
-            require(allows(silence, work, taken), new BeyondSilence());
+            require(allows(silence, work, taken) && acknowledgers.canObject(context, id), new BeyondSilence());
             Instant end = running(context, now).plus(Duration.ofDays(silence.days()));
             works.write(
                     context,
@@ -80,10 +83,12 @@ record SilenceRules(AgreementTables tables, WorkBook works) {
 
     void accept(AcceptBySilence call, CallContext context) throws ContractRevert {
         Instant now = context.timestamp();
+        Acknowledgers acknowledgers = new Acknowledgers(tables);
         for (Hash id : call.works()) {
             WorkRow work = tables.work(context, id);
             works.requireState(context, work, work.state() == WorkState.NOTICED);
             require(!tables.isSuspended(context, work.supplier()), new SupplierSuspended());
+            require(acknowledgers.canObject(context, id), new BeyondSilence());
             Instant end = work.due().orElseThrow().plus(context.stoppedFor(now));
             require(!now.isBefore(end), new NotYetDue(end));
             works.accept(context, id, work, Optional.empty());

@@ -6,8 +6,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.members.MembersContract.AdmitOrganisation;
+import org.tallystick.contract.members.MembersContract.RemoveAccount;
+import org.tallystick.contract.members.MembersContract.RemoveOrganisation;
 import org.tallystick.contracts.agreement.TermsRecords.Silence;
 import org.tallystick.contracts.agreement.TermsRecords.SupplierSuspended;
 import org.tallystick.contracts.agreement.TermsRecords.SuspendSupplier;
@@ -155,6 +159,29 @@ class SilenceRulesTest extends WorkBench {
         assertReverts(new BeyondSilence(), () -> noticed(credit(billed(hours("Anna")), WorkItem.rate(0, 100))));
         begin(draft -> draft.silence = new Silence(0, Amount.UNLIMITED));
         assertReverts(new BeyondSilence(), () -> noticed(hours("Anna")));
+    }
+
+    @Test
+    void silenceBindsNoClientThatWasRemovedSinceItAcknowledged() throws ContractRevert {
+        Hash announced = approved(hours("Anna"));
+        Hash unannounced = approved(hours("Bram"));
+        bench.admit(client.clerk, "delft");
+        bench.admit(supplier.clerk, "gouda");
+        bench.admit(stranger, "leiden");
+        client.send(new AcknowledgeWork(List.of(announced, unannounced)));
+        announce(announced);
+        goTo("2027-04-01");
+        bench.decide(new RemoveAccount("delft", client.clerk)); // a replaced key ends nothing
+        assertThat(bench.query(new ErrandsOf(supplier.party, bench.now())))
+                .containsExactly(new AnnounceSilence(List.of(unannounced)), new AcceptBySilence(List.of(announced)));
+
+        for (Call<Void> change : List.of(new RemoveOrganisation("delft"), new AdmitOrganisation("delft"))) {
+            bench.decide(change);
+
+            assertReverts(new BeyondSilence(), () -> acceptBySilence(announced));
+            assertReverts(new BeyondSilence(), () -> announce(unannounced));
+            assertThat(bench.query(new ErrandsOf(supplier.party, bench.now()))).isEmpty();
+        }
     }
 
     @Test

@@ -1,0 +1,55 @@
+package org.tallystick.contracts.agreement;
+
+import java.util.Optional;
+import org.tallystick.contract.CallContext;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.StateReader;
+import org.tallystick.contract.access.AccessContract.RequireRole;
+import org.tallystick.contract.access.AccessContract.SponsorOf;
+import org.tallystick.contract.members.Directory;
+import org.tallystick.contract.members.MembersContract.AllMembers;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
+
+/**
+ * Which member has acknowledged a statement. One that is removed cannot object, so its silence means nothing. A member that comes
+ * back has another number. For one call or query, in which it reads the members at most once.
+ */
+final class Acknowledgers {
+    private final AgreementTables tables;
+    private Optional<Directory> members = Optional.empty();
+
+    Acknowledgers(AgreementTables tables) {
+        this.tables = tables;
+    }
+
+    /** Notes the organisation of the client's clerk, who is the sender; nothing on a ledger without members. */
+    void note(CallContext context, Hash work, Party client) throws ContractRevert {
+        RequireRole role =
+                new RequireRole(context.sender(), Agreement.CLERK, client.host(), Amount.ZERO, context.timestamp());
+        AccountId member = context.query(new SponsorOf(role)).orElse(context.sender());
+        Optional<String> name = context.membership(member).organisation();
+        if (name.isPresent()) {
+            long number = members(context).organisations().stream()
+                    .filter(organisation -> organisation.name().equals(name.get()))
+                    .findFirst()
+                    .orElseThrow()
+                    .number();
+            tables.add(context, AgreementHashes.acknowledger(work), number + 1);
+        }
+    }
+
+    boolean canObject(StateReader state, Hash work) throws ContractRevert {
+        long noted = tables.count(state, AgreementHashes.acknowledger(work));
+        return noted == 0 || members(state).organisations().stream().anyMatch(member -> member.number() + 1 == noted);
+    }
+
+    private Directory members(StateReader state) throws ContractRevert {
+        if (members.isEmpty()) {
+            members = Optional.of(state.query(new AllMembers()));
+        }
+        return members.get();
+    }
+}
