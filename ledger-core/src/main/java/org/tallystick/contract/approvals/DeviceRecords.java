@@ -27,7 +27,7 @@ public abstract sealed class DeviceRecords extends RecordContract permits Approv
         super(id, version);
     }
 
-    /** What a device signs for a short-lived key of its holder, such as that of one sign-in. */
+    /** What a device signs for a short-lived key of its holder, such as that of one sign-in. Valid for 15 minutes at most. */
     @Label(in = "en", value = "Let {account} sign for this device in \"{scope}\".")
     @Label(in = "nl", value = "Laat {account} voor dit apparaat tekenen in \"{scope}\".")
     public record VouchFor(
@@ -38,7 +38,7 @@ public abstract sealed class DeviceRecords extends RecordContract permits Approv
             Optional<AccountId> submitter)
             implements Statement {}
 
-    /** What a person signs who has seen in whose hands a device is. */
+    /** What a person signs who has seen in whose hands a device is. Valid for 15 minutes at most. */
     @Label(in = "en", value = "Confirm the device {device} in \"{scope}\".")
     @Label(in = "nl", value = "Bevestig het apparaat {device} in \"{scope}\".")
     public record ConfirmDevice(
@@ -77,7 +77,7 @@ public abstract sealed class DeviceRecords extends RecordContract permits Approv
 
     /**
      * Ends the confirmation of a device and of its keys. The sender is a registrar or the governors. Two persons can confirm
-     * the device again. For a key that a device vouches for, it ends that too.
+     * the device again after 15 minutes. For a key that a device vouches for, it ends that too.
      */
     @AlwaysPossible
     @Label(in = "en", value = "Withdraw the device {device} in \"{scope}\".")

@@ -1,11 +1,14 @@
 package org.tallystick.contract.approvals;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
+import org.tallystick.contract.Statement;
 import org.tallystick.contract.approvals.ApprovalsContract.Enrol;
 import org.tallystick.contract.approvals.ApprovalsContract.Enrolment;
 import org.tallystick.contract.approvals.DeviceRecords.AppointDevice;
@@ -33,6 +36,9 @@ import org.tallystick.model.Hash;
  */
 record DeviceRules(
         Enrolments enrolments, StateMap<Enrolment, Device> devices, StateMap<Enrolment, AccountId> vouchers) {
+    /** For how long a statement about a device may still be valid when it arrives. */
+    static final Duration MAX_VALIDITY = Duration.ofMinutes(15);
+
     private static final String WITHDRAWAL = "withdrawal";
 
     void vouch(Vouch call, CallContext context) throws ContractRevert {
@@ -41,6 +47,7 @@ record DeviceRules(
         AccountId device = call.signed().signer();
         Hash person = enrolments.requirePerson(context, scope, statement.account());
         enrolments.enrol(new Enrol(scope, device, person), context);
+        requireSignedSinceWithdrawal(context, statement, new Enrolment(scope, statement.account()));
         vouchers.put(context, new Enrolment(scope, statement.account()), device);
         Enrolment key = new Enrolment(scope, device);
         if (devices.get(context, key).isEmpty()) {
@@ -55,10 +62,11 @@ record DeviceRules(
         Enrolments.requireRegistrar(context, scope);
         AccountId confirmer = requireDevice(context, scope, call.signed().signer());
         Optional<Hash> person = Optional.of(enrolments.requirePerson(context, scope, confirmer));
+        Enrolment key = new Enrolment(scope, statement.device());
+        requireSignedSinceWithdrawal(context, statement, key);
         if (isConfirmed(context, scope, statement.device())) {
             return;
         }
-        Enrolment key = new Enrolment(scope, statement.device());
         Optional<AccountId> first = devices.get(context, key).stream()
                 .flatMap(device -> device.confirmers().stream())
                 .flatMap(earlier -> deviceOf(context, scope, earlier).stream())
@@ -73,6 +81,26 @@ record DeviceRules(
                     key,
                     DeviceState.HALF_CONFIRMED,
                     List.of(call.signed().signer()));
+        }
+    }
+
+    /**
+     * A statement does not say when it was signed, and a registrar can withhold it. So it must be short-lived, and a withdrawn key
+     * waits until all that could have been relayed before has expired.
+     */
+    private void requireSignedSinceWithdrawal(CallContext context, Statement statement, Enrolment key)
+            throws ContractRevert {
+        Instant now = context.timestamp();
+        if (statement.validUntil().isAfter(now.plus(MAX_VALIDITY))) {
+            throw new ContractRevert("valid-too-long", "a statement about a device is valid for 15 minutes at most");
+        }
+        boolean isJustWithdrawn = devices.get(context, key)
+                .filter(device -> device.state() == DeviceState.WITHDRAWN)
+                .filter(device -> !now.isAfter(device.since().plus(MAX_VALIDITY)))
+                .isPresent();
+        if (isJustWithdrawn) {
+            throw new ContractRevert(
+                    "just-withdrawn", "this key was withdrawn in the last 15 minutes; sign again later");
         }
     }
 
@@ -92,7 +120,9 @@ record DeviceRules(
         } else {
             Enrolments.requireRegistrar(context, call.scope());
         }
-        if (vouchers.get(context, key).isPresent() || devices.get(context, key).isPresent()) {
+        boolean isEnrolled =
+                enrolments.personOf(context, call.scope(), call.device()).isPresent();
+        if (isEnrolled || devices.get(context, key).isPresent()) { // a registrar may be withholding its first statement
             vouchers.remove(context, key); // or it would go on counting through the device that vouches for it
             store(context, key, DeviceState.WITHDRAWN, List.of());
         }

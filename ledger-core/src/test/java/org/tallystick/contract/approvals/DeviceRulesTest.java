@@ -1,13 +1,17 @@
 package org.tallystick.contract.approvals;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.tallystick.contract.approvals.StaffedOffice.OFFICE;
 import static org.tallystick.contract.approvals.StaffedOffice.SCOPE;
 import static org.tallystick.contract.approvals.StaffedOffice.person;
 import static org.tallystick.contract.approvals.StaffedOffice.reasonOf;
 import static org.tallystick.contract.approvals.StaffedOffice.step;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.example.approvals.Till;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,10 +26,14 @@ import org.tallystick.contract.approvals.ApprovalsContract.SamePerson;
 import org.tallystick.contract.approvals.ApprovalsContract.Step;
 import org.tallystick.contract.approvals.DeviceRecords.AppointDevice;
 import org.tallystick.contract.approvals.DeviceRecords.AppointmentNeedsGovernors;
+import org.tallystick.contract.approvals.DeviceRecords.Confirm;
+import org.tallystick.contract.approvals.DeviceRecords.ConfirmDevice;
 import org.tallystick.contract.approvals.DeviceRecords.DeviceChanged;
 import org.tallystick.contract.approvals.DeviceRecords.DeviceState;
 import org.tallystick.contract.approvals.DeviceRecords.IsConfirmed;
 import org.tallystick.contract.approvals.DeviceRecords.NotConfirmed;
+import org.tallystick.contract.approvals.DeviceRecords.Vouch;
+import org.tallystick.contract.approvals.DeviceRecords.VouchFor;
 import org.tallystick.contract.approvals.DeviceRecords.WithdrawDevice;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
@@ -154,6 +162,42 @@ class DeviceRulesTest {
 
         confirmLaptop(town.anna);
         assertThat(isConfirmed(carla)).isTrue();
+    }
+
+    @Test
+    void whatARegistrarHasWithheldUndoesNoWithdrawal() throws ContractRevert {
+        AccountId carla = loginOn(laptop, "carla's sign-in", "carla");
+        AccountId stolen = login("anna's sign-in", "anna");
+        List<Call<Void>> withheld = List.of(
+                town.confirming(town.anna, laptop),
+                town.confirming(town.bram, laptop),
+                town.vouching(town.anna, stolen));
+        bench.decide(new WithdrawDevice(SCOPE, laptop), new WithdrawDevice(SCOPE, stolen));
+
+        for (Duration wait : List.of(Duration.ZERO, DeviceRules.MAX_VALIDITY)) {
+            bench.advance(wait);
+            for (Call<Void> call : withheld) {
+                assertThatExceptionOfType(ContractRevert.class).isThrownBy(() -> bench.call(town.registrar, call));
+            }
+        }
+
+        confirmLaptop(town.anna, town.bram);
+        assertThat(isConfirmed(carla)).isTrue();
+    }
+
+    @Test
+    void noStatementAboutADeviceIsValidForLong() throws ContractRevert {
+        AccountId carla = loginOn(laptop, "carla's sign-in", "carla");
+        Instant tomorrow = bench.now().plus(Duration.ofDays(1));
+
+        for (Call<Void> call : List.of(
+                new Confirm(bench.sign(town.anna, new ConfirmDevice(SCOPE, laptop, -1, tomorrow, Optional.empty()))),
+                new Vouch(bench.sign(laptop, new VouchFor(SCOPE, carla, -1, tomorrow, Optional.empty()))))) {
+            assertThatExceptionOfType(ContractRevert.class)
+                    .isThrownBy(() -> bench.call(town.registrar, call))
+                    .extracting(ContractRevert::code)
+                    .isEqualTo("valid-too-long");
+        }
     }
 
     @Test

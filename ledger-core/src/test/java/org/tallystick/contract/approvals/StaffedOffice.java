@@ -94,12 +94,11 @@ final class StaffedOffice {
     }
 
     Vouch vouching(AccountId device, AccountId key) {
-        return new Vouch(bench.sign(device, new VouchFor(SCOPE, key, number++, tomorrow(), Optional.empty())));
+        return new Vouch(bench.sign(device, new VouchFor(SCOPE, key, number++, soon(), Optional.empty())));
     }
 
     Confirm confirming(AccountId signer, AccountId device) {
-        return new Confirm(
-                bench.sign(signer, new ConfirmDevice(SCOPE, device, number++, tomorrow(), Optional.empty())));
+        return new Confirm(bench.sign(signer, new ConfirmDevice(SCOPE, device, number++, soon(), Optional.empty())));
     }
 
     Instant tomorrow() {
@@ -156,5 +155,9 @@ final class StaffedOffice {
 
     long total() throws ContractRevert {
         return bench.query(new Till.Total());
+    }
+
+    private Instant soon() {
+        return bench.now().plus(Duration.ofMinutes(5));
     }
 }
