@@ -2,8 +2,11 @@ package org.tallystick.internal.attachment;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.contract.attachments.AttachmentRecords.Confirm;
 import org.tallystick.contract.attachments.AttachmentsContract;
@@ -37,6 +40,10 @@ final class LapsedDepositSweeper {
     private final SealedFiles files;
     private final UnnamedDeposits unnamed;
     private final CallAllowance timeBlocks;
+
+    /** Each with its end. It is kept until then, as a copy can still be under way. The ledger has a row for each, which bounds this. */
+    private final Map<Hash, Instant> withdrawn = new HashMap<>();
+
     private long reprieveEndsAt; // in nanoseconds
     private long withdrawalsRead; // the number of the last one
     private volatile int reprieved; // the files that the last round would otherwise have erased
@@ -64,6 +71,7 @@ final class LapsedDepositSweeper {
     /** Reads all withdrawals again, as the node's chain has been replaced. */
     void startOver() {
         withdrawalsRead = 0;
+        withdrawn.clear();
     }
 
     /** For any thread. */
@@ -111,21 +119,18 @@ final class LapsedDepositSweeper {
 
     /** Needs no reprieve: a deposit that is withdrawn in this history had no entry to lose. */
     private void eraseWithdrawn() throws IOException {
-        List<Hash> withdrawn = new ArrayList<>();
-        long last = withdrawalsRead;
         for (int page = 0; page < MAX_PAGES_OF_WITHDRAWALS && !unnamed.all().isEmpty(); page++) {
-            List<Withdrawal> more = register.withdrawalsAfter(last);
+            List<Withdrawal> more = register.withdrawalsAfter(withdrawalsRead);
             if (more.isEmpty()) {
                 break;
             }
-            more.stream()
-                    .map(Withdrawal::commitment)
-                    .filter(unnamed.all()::contains)
-                    .forEach(withdrawn::add);
-            last = more.get(more.size() - 1).number();
+            more.forEach(withdrawal -> withdrawn.put(withdrawal.commitment(), withdrawal.validUntil()));
+            withdrawalsRead = more.get(more.size() - 1).number();
         }
-        files.erase(withdrawn);
-        withdrawn.forEach(unnamed::remove);
-        withdrawalsRead = last;
+        List<Hash> here = unnamed.all().stream().filter(withdrawn::containsKey).toList();
+        files.erase(here);
+        here.forEach(unnamed::remove);
+        Instant blockTime = link.head().timestamp();
+        withdrawn.values().removeIf(blockTime::isAfter);
     }
 }

@@ -33,15 +33,16 @@ class LapsedDepositSweeperTest {
     void depositWhatACallCanNameUntilNow() throws IOException {
         InMemoryAttachments disk = new InMemoryAttachments();
         files = new SealedFiles(disk, disk, disk.open());
-        deposit = files.put(
-                        "town",
-                        NOW,
-                        () -> {},
-                        out -> AttachmentContent.write(Hash.ZERO, List.of(), SaltSource.SECURE, out))
-                .commitment();
+        deposit = store(Hash.ZERO);
         unnamed = new UnnamedDeposits(files);
         RegisterClient register = new RegisterClient(link, ScriptedLink.SELF, time.runtime());
         sweeper = new LapsedDepositSweeper(link, time.runtime(), register, files, unnamed);
+    }
+
+    private Hash store(Hash terms) throws IOException {
+        return files.put(
+                        "town", NOW, () -> {}, out -> AttachmentContent.write(terms, List.of(), SaltSource.SECURE, out))
+                .commitment();
     }
 
     private void sweep(Instant clock, Instant blockTime) throws IOException {
@@ -81,6 +82,20 @@ class LapsedDepositSweeperTest {
 
         assertThat(files.find(deposit)).isEmpty();
         assertThat(unnamed.all()).isEmpty();
+    }
+
+    @Test
+    void aCopyThatArrivesAfterItsWithdrawalWasReadIsErasedToo() throws IOException {
+        store(deposit); // another file, so that the node reads withdrawals
+        unnamed.addAllFiles();
+        unnamed.remove(deposit);
+        link.withdrawals.add(new Withdrawal(1, deposit, NOW));
+        sweep(NOW, NOW);
+
+        unnamed.addAllFiles();
+        sweep(NOW, NOW);
+
+        assertThat(files.find(deposit)).isEmpty();
     }
 
     @Test
