@@ -7,6 +7,7 @@ import {
   challengeOf,
   newChallenge,
 } from '../../main/resources/org/tallystick/examples/municipality/pages/check/challenge.js';
+import { verdictNote } from '../../main/resources/org/tallystick/examples/municipality/pages/check/verdict-note.js';
 import { checkCertificate } from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/verdict.js';
 import {
   ageInWords,
@@ -115,6 +116,33 @@ test("an issuer's words cannot break or turn the sentence, or pass for another i
 test('a name that is written from right to left does not take the birth date with it', async () => {
   const sentence = verdictInWords(await showing({ name: 'نور', birth_date: '2001-02-03' }, 'NAMED'), 0);
   assert.ok(sentence.includes('\u2068نور\u2069, 3 February 2001'));
+});
+
+test('on the screen such a name is set apart, in any script, and nothing is added to it', async (context) => {
+  class Node {
+    classList = new Set();
+    markup = '';
+
+    /** @param {string} name */
+    constructor(name) {
+      this.name = name;
+    }
+
+    /** @param {(Node | string)[]} children */
+    replaceChildren(...children) {
+      const content = children.map((child) => (child instanceof Node ? child.markup : child));
+      this.markup = `<${this.name}>${content.join('')}</${this.name}>`;
+    }
+  }
+  Object.assign(globalThis, { Node, document: { createElement: (/** @type {string} */ name) => new Node(name) } });
+  context.after(() => ['document', 'Node'].forEach((name) => Reflect.deleteProperty(globalThis, name)));
+
+  for (const name of ['نور', '\u{1e900}\u{1e923}']) {
+    const verdict = await showing({ name, birth_date: '2001-02-03' }, 'NAMED');
+    const markup = Reflect.get(verdictNote(verdict, 0, 0), 'markup');
+    assert.ok(markup.includes(`for <bdi>${name}</bdi>, 3 February 2001`), markup);
+    assert.ok(markup.includes(`<dd><bdi>${name}</bdi></dd>`), markup);
+  }
 });
 
 test('a clock that is behind the lists gives no green, since it hides their age', async () => {

@@ -1,53 +1,21 @@
 // The ways to offer a certificate, and its verdict. What is offered is neither sent nor stored: it is only on the screen.
 import { qrPicture } from '../common/qr-picture.js';
 import { readQrPhoto, scanQr } from '../common/scan.js';
-import {
-  MINUTE,
-  card,
-  codeBlock,
-  disclosure,
-  el,
-  ensure,
-  explain,
-  facts,
-  fill,
-  note,
-  output,
-  row,
-  showStep,
-} from '../kit/kit.js';
+import { MINUTE, card, codeBlock, disclosure, el, ensure, explain, fill, output, row, showStep } from '../kit/kit.js';
 import { newChallenge } from './challenge.js';
 import { MAX_TEXT_LENGTH } from './format/certificate.js';
 import { checkCertificate } from './format/verdict.js';
-import { ageInWords, factsInWords, isStale, toneOf, verdictInWords } from './sentence.js';
 import { t } from './texts.js';
+import { verdictNote } from './verdict-note.js';
 
 /** @import { Child } from '../../parts.js' */
 /** @import { Knowledge } from './format/knowledge.js' */
 /** @import { Challenge } from './format/sd-jwt.js' */
-/** @import { Verdict } from './format/verdict.js' */
 
 const CHALLENGE_LIFETIME = 10 * MINUTE;
 
 /** Some browsers send what is typed to a service that checks its spelling, or keep it to fill in forms. */
 const PRIVATE_FIELD = { autocomplete: 'off', autocorrect: 'off', autocapitalize: 'off', spellcheck: 'false' };
-
-/**
- * @param {Verdict} verdict
- * @param {number} asOf
- * @param {number} now
- */
-function verdictNote(verdict, asOf, now) {
-  const mayBeRevoked = verdict.outcome === 'VALID' && isStale(asOf, now);
-  const sentence = verdictInWords(verdict, asOf);
-  const endOfGist = sentence.indexOf(':') + 1;
-  return note(
-    toneOf(verdict, asOf, now),
-    el('p.verdict', el('strong', sentence.slice(0, endOfGist)), sentence.slice(endOfGist)),
-    mayBeRevoked && el('p', t('check.stale', { age: ageInWords(asOf, now) })),
-    verdict.statement && facts(...factsInWords(verdict.statement)),
-  );
-}
 
 /** @param {File} file a picture of a QR code, or the text of a certificate as a wallet exports it */
 async function textIn(file) {

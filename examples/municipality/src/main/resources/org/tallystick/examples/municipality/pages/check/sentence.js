@@ -10,7 +10,7 @@ import { t } from './texts.js';
 /** Older knowledge gets a warning, and no green verdict. */
 const FRESH = DAY;
 const CLOCK_TOLERANCE = 5 * MINUTE;
-const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufefc]/;
+const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
 
 /**
  * An issuer's words, such that they neither hide nor reorder the words around them.
