@@ -266,6 +266,29 @@ test('an endless answer is given up', async (context) => {
   assert.ok(isCancelled);
 });
 
+test('messages may arrive in any pieces', async (context) => {
+  const bytes = new TextEncoder().encode('id: 5\ndata: "é"\n\nid: 6\ndata: "b"\n\n');
+  const pieces = new ReadableStream({
+    start: (stream) => bytes.forEach((byte) => stream.enqueue(Uint8Array.of(byte))),
+  });
+  const answer = new Response(pieces, { headers: { 'content-type': 'text/event-stream' } });
+  const stream = (await clientWith(context, answer)).client.stream('blocks');
+  assert.deepEqual((await stream.next()).value, { data: 'é', position: '5' });
+  assert.deepEqual((await stream.next()).value, { data: 'b', position: '6' });
+  await stream.return(undefined);
+});
+
+test('an endless message ends a stream', async (context) => {
+  const megabyte = new Uint8Array(1 << 20).fill('x'.charCodeAt(0));
+  let megabytes = 0;
+  const endless = new ReadableStream({
+    pull: (stream) => (++megabytes > 100 ? stream.close() : stream.enqueue(megabyte)),
+  });
+  const answer = new Response(endless, { headers: { 'content-type': 'text/event-stream' } });
+  const { client } = await clientWith(context, answer, problem(409, 'LOST_HISTORY'));
+  await assert.rejects(client.stream('blocks').next(), { reason: 'TOO_LARGE' });
+});
+
 test('the limit and the question of a payment count, also as members of a class', async (context) => {
   class Wallet {
     #isAgreed = false;

@@ -39,7 +39,7 @@ const MIN_TOKEN_LIFETIME_MILLIS = 120_000;
 const CLOCK_REASONS = ['EXPIRED', 'VALID_TOO_LONG'];
 
 /** As the largest proof file. */
-const MAX_ANSWER_BYTES = 64 << 20;
+export const MAX_ANSWER_BYTES = 64 << 20;
 
 const UNAUTHORIZED = 401;
 const REQUEST_TIMEOUT = 408;

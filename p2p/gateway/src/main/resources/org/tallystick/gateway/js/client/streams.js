@@ -1,6 +1,6 @@
 // Follows a stream of server-sent events across lost connections, and polls where no connection can be kept.
-import { isTransient, notFromGateway, pause, queryString } from './connection.js';
-import { LedgerError } from './errors.js';
+import { MAX_ANSWER_BYTES, isTransient, notFromGateway, pause, queryString } from './connection.js';
+import { LedgerError, check } from './errors.js';
 import { copyOptions } from './objects.js';
 
 /** @import { Connection } from './connection.js' */
@@ -95,6 +95,32 @@ function parseEvent(text) {
   return Object.fromEntries(text.split('\n').map((line) => line.split(/: (.*)/s)));
 }
 
+/** Finds the ends of events. It searches each piece once, so that a long event costs no more than its length. */
+class EventSplitter {
+  #unfinished = '';
+
+  /** A line break at the end of the last piece, which may be the first of two. */
+  #lineBreak = '';
+
+  /**
+   * @param {string} piece
+   * @returns {string[]} the events that it completes
+   * @throws {LedgerError} TOO_LARGE, as a dishonest gateway could fill the memory with one event
+   */
+  add(piece) {
+    const events = (this.#lineBreak + piece).split('\n\n');
+    const rest = events.pop() ?? '';
+    if (events.length > 0) {
+      events[0] = this.#unfinished + events[0];
+      this.#unfinished = '';
+    }
+    this.#lineBreak = rest.endsWith('\n') ? '\n' : '';
+    this.#unfinished += rest.slice(0, rest.length - this.#lineBreak.length);
+    check(this.#unfinished.length <= MAX_ANSWER_BYTES, 'a message of the stream has more than 64 MiB', 'TOO_LARGE');
+    return events;
+  }
+}
+
 /**
  * The server-sent events of one response.
  * @param {Connection} connection
@@ -121,15 +147,13 @@ async function* serverEvents(connection, path, firstTimeoutMillis, signal) {
     }
     const reader = response.body.getReader();
     const decoder = new TextDecoder();
-    let unfinished = '';
+    const splitter = new EventSplitter();
     for (let timeout = firstTimeoutMillis; ; timeout = SILENCE_TIMEOUT_MILLIS) {
       const { done, value } = await within(connection.orUnreachable(reader.read()), timeout, connection);
       if (done) {
         return;
       }
-      const events = (unfinished + decoder.decode(value, { stream: true })).split('\n\n');
-      unfinished = events.pop() ?? '';
-      for (const event of events) {
+      for (const event of splitter.add(decoder.decode(value, { stream: true }))) {
         if (signal?.aborted) {
           return;
         }
