@@ -1,6 +1,5 @@
 package org.tallystick.contract.approvals;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +22,7 @@ import org.tallystick.contract.approvals.DeviceRecords.Vouch;
 import org.tallystick.contract.approvals.DeviceRecords.VouchFor;
 import org.tallystick.contract.approvals.DeviceRecords.WithdrawDevice;
 import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.internal.contract.Acts;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
@@ -36,9 +36,6 @@ import org.tallystick.model.Hash;
  */
 record DeviceRules(
         Enrolments enrolments, StateMap<Enrolment, Device> devices, StateMap<Enrolment, AccountId> vouchers) {
-    /** For how long a statement about a device may still be valid when it arrives. */
-    static final Duration MAX_VALIDITY = Duration.ofMinutes(15);
-
     private static final String WITHDRAWAL = "withdrawal";
 
     void vouch(Vouch call, CallContext context) throws ContractRevert {
@@ -91,12 +88,10 @@ record DeviceRules(
     private void requireSignedSinceWithdrawal(CallContext context, Statement statement, Enrolment key)
             throws ContractRevert {
         Instant now = context.timestamp();
-        if (statement.validUntil().isAfter(now.plus(MAX_VALIDITY))) {
-            throw new ContractRevert("valid-too-long", "a statement about a device is valid for 15 minutes at most");
-        }
+        Acts.requireShortLived(context, statement);
         boolean isJustWithdrawn = devices.get(context, key)
                 .filter(device -> device.state() == DeviceState.WITHDRAWN)
-                .filter(device -> !now.isAfter(device.since().plus(MAX_VALIDITY)))
+                .filter(device -> !now.isAfter(device.since().plus(Acts.MAX_VALIDITY)))
                 .isPresent();
         if (isJustWithdrawn) {
             throw new ContractRevert(

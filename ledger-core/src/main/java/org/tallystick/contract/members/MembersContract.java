@@ -62,6 +62,7 @@ public final class MembersContract extends QuotaRecords {
     private static final String ORGANISATION_REMOVED = "organisation removed";
     private static final String NODE_REMOVED = "node removed";
     private static final String ACCOUNT_REMOVED = "account removed";
+    private static final String CHOICE = "choice";
     private static final String QUOTA = "quota";
 
     /** Admits an organisation, without nodes and accounts. Nothing changes if it is a member. */
@@ -117,7 +118,7 @@ public final class MembersContract extends QuotaRecords {
 
     /**
      * Keeps an account's choice until its next, and removes it from any other organisation. Any account may send it. It admits
-     * nothing, and does not bind the governors.
+     * nothing, and does not bind the governors. The choice is valid for at most 15 minutes, and replaces none that ends later.
      */
     @Label(in = "en", value = "Submit that {signed.signer} chooses the organisation {signed.statement.organisation}.")
     @Label(in = "nl", value = "Dien in dat {signed.signer} de organisatie {signed.statement.organisation} kiest.")
@@ -384,9 +385,10 @@ public final class MembersContract extends QuotaRecords {
     }
 
     private void chooseOrganisation(ChooseOrganisation call, CallContext context) throws ContractRevert {
-        Organisation chosen = find(
-                MembersState.directory(context), context.accept(call.signed()).organisation());
+        OrganisationChoice choice = context.accept(call.signed());
+        Organisation chosen = find(MembersState.directory(context), choice.organisation());
         AccountId account = call.signed().signer();
+        Acts.replaceByStatement(context, choice, CHOICE, choices.stateKey(account));
         Optional<String> present = MembersState.organisationOf(context, account);
         if (present.isPresent() && !present.get().equals(chosen.name())) {
             remove(context, account, present.get());

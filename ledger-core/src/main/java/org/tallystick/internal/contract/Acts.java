@@ -1,5 +1,6 @@
 package org.tallystick.internal.contract;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.tallystick.codec.CanonicalReader;
@@ -8,6 +9,7 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.StateReader;
+import org.tallystick.contract.Statement;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
@@ -15,6 +17,9 @@ import org.tallystick.model.Hash;
 
 /** Keeps what {@link CallContext#noteAct} notes, in the library's table of the contract's own state. */
 public final class Acts {
+    /** For how long a statement that could undo a later act may still be valid when it arrives. */
+    public static final Duration MAX_VALIDITY = Duration.ofMinutes(15);
+
     private static final int LIBRARY_TABLE = 0;
 
     /** An index has its table's number here. Used statements have 0 too, and longer keys. */
@@ -107,6 +112,25 @@ public final class Acts {
     public static void replace(CallContext context, String kind, Bytes subject) throws ContractRevert {
         requireNotOverruled(context, kind, subject);
         noteWithRank(context, kind, subject);
+    }
+
+    /** A statement does not say when it was signed, and its relay can withhold it. This bounds for how long. */
+    public static void requireShortLived(CallContext context, Statement statement) throws ContractRevert {
+        if (statement.validUntil().isAfter(context.timestamp().plus(MAX_VALIDITY))) {
+            throw new ContractRevert("valid-too-long", "this statement may be valid for 15 minutes at most");
+        }
+    }
+
+    /** For a statement that replaces a value: reverts if one that ends later has done so, and else notes the end of this one. */
+    public static void replaceByStatement(CallContext context, Statement statement, String kind, Bytes subject)
+            throws ContractRevert {
+        requireShortLived(context, statement);
+        Bytes key = keyOf(kind, subject);
+        long end = statement.validUntil().toEpochMilli();
+        if (end < LastAct.read(context, key).at()) {
+            throw new ContractRevert("superseded", "its signer has made a statement that ends later; sign a new one");
+        }
+        context.put(key, new LastAct(context.transactionId(), end, NEVER).encode());
     }
 
     private static Bytes keyOf(String kind, Bytes subject) {

@@ -35,6 +35,7 @@ import org.tallystick.contract.approvals.DeviceRecords.NotConfirmed;
 import org.tallystick.contract.approvals.DeviceRecords.Vouch;
 import org.tallystick.contract.approvals.DeviceRecords.VouchFor;
 import org.tallystick.contract.approvals.DeviceRecords.WithdrawDevice;
+import org.tallystick.internal.contract.Acts;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.testkit.ContractBench;
@@ -174,7 +175,7 @@ class DeviceRulesTest {
                 town.vouching(town.anna, stolen));
         bench.decide(new WithdrawDevice(SCOPE, laptop), new WithdrawDevice(SCOPE, stolen));
 
-        for (Duration wait : List.of(Duration.ZERO, DeviceRules.MAX_VALIDITY)) {
+        for (Duration wait : List.of(Duration.ZERO, Acts.MAX_VALIDITY)) {
             bench.advance(wait);
             for (Call<Void> call : withheld) {
                 assertThatExceptionOfType(ContractRevert.class).isThrownBy(() -> bench.call(town.registrar, call));

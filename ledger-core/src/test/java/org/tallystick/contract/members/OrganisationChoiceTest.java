@@ -3,6 +3,8 @@ package org.tallystick.contract.members;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import org.example.approvals.Till;
 import org.junit.jupiter.api.Test;
@@ -40,10 +42,12 @@ class OrganisationChoiceTest {
                 signer, new OrganisationChoice(name, number++, bench.now().plusSeconds(600), Optional.empty()));
     }
 
+    private ContractRevert revertOf(AccountId sender, Call<?> call) {
+        return catchThrowableOfType(ContractRevert.class, () -> bench.call(sender, call));
+    }
+
     private Reason refusal(AccountId sender, Call<?> call) {
-        return catchThrowableOfType(ContractRevert.class, () -> bench.call(sender, call))
-                .reason()
-                .orElseThrow();
+        return revertOf(sender, call).reason().orElseThrow();
     }
 
     @Test
@@ -72,6 +76,30 @@ class OrganisationChoiceTest {
         assertThat(refusal(gouda, new ChooseOrganisation(old))).isInstanceOf(StatementRejected.class);
         assertThat(refusal(gouda, new ChooseOrganisation(forged))).isInstanceOf(StatementRejected.class);
         assertThat(bench.query(new OrganisationOf(shop))).isEmpty();
+    }
+
+    @Test
+    void aChoiceThatWasWithheldUndoesNoLaterOne() throws ContractRevert {
+        ChooseOrganisation withheld = new ChooseOrganisation(choice(shop, "gouda"));
+        bench.advance(Duration.ofMinutes(1));
+        bench.call(delft, new ChooseOrganisation(choice(shop, "delft")));
+        bench.call(delft, new AdmitAccount("delft", shop));
+
+        assertThat(revertOf(gouda, withheld).code()).isEqualTo("superseded");
+        assertThat(bench.query(new OrganisationOf(shop))).contains("delft");
+
+        bench.call(gouda, new ChooseOrganisation(choice(shop, "gouda")));
+        assertThat(bench.query(new OrganisationOf(shop))).isEmpty();
+    }
+
+    @Test
+    void noChoiceIsValidForSoLongThatItWouldOutrankLaterOnes() {
+        Instant tomorrow = bench.now().plus(Duration.ofDays(1));
+        OrganisationChoice lasting = new OrganisationChoice("gouda", 0, tomorrow, Optional.empty());
+
+        assertThat(revertOf(gouda, new ChooseOrganisation(bench.sign(shop, lasting)))
+                        .code())
+                .isEqualTo("valid-too-long");
     }
 
     @Test

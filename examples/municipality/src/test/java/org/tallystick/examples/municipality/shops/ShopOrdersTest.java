@@ -293,7 +293,7 @@ class ShopOrdersTest {
     @Test
     void aChoiceThatOnlyTheLedgerRejectsCannotBeSentAgainAndAgain() {
         AccountId stranger = town.account("stranger");
-        Signed<OrganisationChoice> used = choice(stranger, town.now().plusSeconds(3_600));
+        Signed<OrganisationChoice> used = choice(stranger, town.now().plusSeconds(600));
         town.send(shop, new ChooseOrganisation(used));
 
         town.call(stranger, registrationWith(used));
