@@ -68,10 +68,12 @@ class TownHolderIT extends TownBrowser {
         office.locator("[name=language]").first().selectOption(spoken);
         press(office, "Make the letters|Maak de brieven");
         look(office, "within six weeks|binnen zes weken", "letter");
-        assertThat(office.innerText(".letter")).contains("300", "Dorpsstraat 1", "9999 AB");
+        // Other tests leave families without a letter.
+        Locator letter = office.locator(".letter").filter(new Locator.FilterOptions().setHasText("Meedoen " + spoken));
+        assertThat(letter.innerText()).contains("300", "Dorpsstraat 1", "9999 AB");
         assertThat(approveLatest().failed()).isZero();
 
-        Page phone = open("holder?code=" + office.innerText(".letter .code").replace(" ", ""));
+        Page phone = open("holder?code=" + letter.locator(".code").innerText().replace(" ", ""));
         look(phone, "Been here before|Al eerder begonnen", "activation");
         press(phone, "Start|Begin");
         look(phone, "Keep your recovery code|Bewaar uw herstelcode", "recovery-code");
