@@ -151,7 +151,7 @@ final class EmbeddedDatabase extends DataSourceView implements Crashes {
     private static DataSource sourceOf(Path name, String settings) {
         JdbcDataSource h2 = new JdbcDataSource();
         // It survives interrupts, and has no shutdown hook.
-        h2.setURL("jdbc:h2:retry:" + name + ";DB_CLOSE_ON_EXIT=FALSE" + settings);
+        h2.setURL("jdbc:h2:" + H2WriteOrder.nameOf("retry:" + name) + ";DB_CLOSE_ON_EXIT=FALSE" + settings);
         return h2;
     }
 

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.tallystick.projection.ProjectionContract.inStep;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -19,6 +21,7 @@ import org.h2.engine.SessionLocal;
 import org.h2.jdbc.JdbcConnection;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
+import org.h2.store.fs.FileUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
@@ -29,6 +32,9 @@ class EmbeddedDatabaseTest {
             + " create index by_note on notes (note); insert into notes values (1, 'old')";
 
     private static final Path LOCKS = Path.of("/proc/locks");
+    private static final Path DESCRIPTORS = Path.of("/proc/self/fd");
+    private static final int O_DSYNC = 0x1000;
+    private static final int BLOCK = 4 << 10;
 
     @TempDir
     private Path directory;
@@ -245,6 +251,47 @@ class EmbeddedDatabaseTest {
 
     private static boolean isListed(String lock) throws IOException {
         return Files.readString(LOCKS).contains(lock);
+    }
+
+    /** Otherwise a loss of power can take the database back behind a sync, and so behind a confirmed erasure. */
+    @Test
+    void eachWriteIsOnTheDiskBeforeTheNext() throws SQLException, IOException {
+        assumeTrue(Files.isDirectory(DESCRIPTORS.resolveSibling("fdinfo")), "needs Linux");
+        try (Connection open = source().getConnection()) {
+            assertThat(openFlagsOf(directory.resolve("lists/lists.mv.db")) & O_DSYNC)
+                    .isEqualTo(O_DSYNC);
+        }
+    }
+
+    private static int openFlagsOf(Path file) throws IOException {
+        for (String descriptor : DESCRIPTORS.toFile().list()) {
+            if (isSameFile(DESCRIPTORS.resolve(descriptor), file)) {
+                String info =
+                        Files.readString(DESCRIPTORS.resolveSibling("fdinfo").resolve(descriptor));
+                return Integer.parseInt(info.replaceFirst("(?s).*?flags:\\s*(\\d+).*", "$1"), 8);
+            }
+        }
+        throw new AssertionError(file + " is not open");
+    }
+
+    private static boolean isSameFile(Path descriptor, Path file) {
+        try {
+            return Files.isSameFile(descriptor, file);
+        } catch (IOException closedMeanwhile) {
+            return false;
+        }
+    }
+
+    @Test
+    void theEndOfAChunkIsWrittenAfterItsBody() throws IOException {
+        Path file = directory.resolve("chunks.mv.db");
+        ByteBuffer chunk = ByteBuffer.allocate(3 * BLOCK).put(3 * BLOCK - 1, (byte) 1);
+        try (FileChannel channel = FileUtils.open(H2WriteOrder.nameOf(file.toString()), "rw")) {
+            assertThat(channel.write(ByteBuffer.allocate(2 * BLOCK), 0)).isEqualTo(2 * BLOCK);
+            assertThat(channel.write(chunk, 2 * BLOCK)).isEqualTo(2 * BLOCK);
+            assertThat(channel.write(chunk, 4 * BLOCK)).isEqualTo(BLOCK);
+        }
+        assertThat(Files.readAllBytes(file)).hasSize(5 * BLOCK).endsWith(1);
     }
 
     @Test

@@ -1,0 +1,123 @@
+package org.tallystick.projection;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import org.h2.engine.Constants;
+import org.h2.store.fs.FileBase;
+import org.h2.store.fs.FilePath;
+import org.h2.store.fs.FilePathWrapper;
+
+/**
+ * Makes the writes of H2 reach the disk in their order, so that a loss of power leaves a file that a kill could have left.
+ *
+ * <p>H2 saves a version as a chunk, and soon overwrites the chunks that this has made obsolete, without a sync in between. The system
+ * writes its cache in another order. If the power fails meanwhile, H2 goes back to the last version that is still whole. That can be
+ * older than a {@code CHECKPOINT SYNC}, and have rows whose erasure the node has confirmed.
+ */
+final class H2WriteOrder {
+    private static final String SCHEME = "tallystick-ordered";
+
+    /** A chunk is a number of such blocks. H2 takes it for whole if the first and the last belong together. */
+    private static final int BLOCK_BYTES = 4 << 10;
+
+    static {
+        FilePath.register(new OrderedPath());
+    }
+
+    private H2WriteOrder() {}
+
+    /** The name under which H2 opens a database in this way. */
+    static String nameOf(String database) {
+        return SCHEME + ":" + database;
+    }
+
+    /** A file under the scheme. Public, since H2 makes it by reflection. */
+    public static final class OrderedPath extends FilePathWrapper {
+        @Override
+        public String getScheme() {
+            return SCHEME;
+        }
+
+        @Override
+        public FileChannel open(String mode) throws IOException {
+            boolean isDatabase = mode.equals("rw") && name.endsWith(Constants.SUFFIX_MV_FILE);
+            return isDatabase ? new LastBlockLast(super.open("rwd")) : super.open(mode); // "d": each write is durable
+        }
+    }
+
+    /** Writes the last block of a chunk when the others are on the disk, which may store the blocks of one write in any order. */
+    @SuppressWarnings(
+            "UnsynchronizedOverridesSynchronized") // they use no shared position, and no read should wait for the disk
+    private static final class LastBlockLast extends FileBase {
+        private final FileChannel file;
+
+        LastBlockLast(FileChannel file) {
+            this.file = file;
+        }
+
+        /** H2 calls it again for what remains. The header of a new file must appear in one piece. */
+        @Override
+        public int write(ByteBuffer bytes, long position) throws IOException {
+            if (position == 0 || bytes.remaining() <= BLOCK_BYTES) {
+                return file.write(bytes, position);
+            }
+            int written = file.write(bytes.slice(bytes.position(), bytes.remaining() - BLOCK_BYTES), position);
+            bytes.position(bytes.position() + written);
+            return written;
+        }
+
+        @Override
+        public int write(ByteBuffer bytes) throws IOException {
+            return file.write(bytes);
+        }
+
+        @Override
+        public int read(ByteBuffer bytes, long position) throws IOException {
+            return file.read(bytes, position);
+        }
+
+        @Override
+        public int read(ByteBuffer bytes) throws IOException {
+            return file.read(bytes);
+        }
+
+        @Override
+        public long position() throws IOException {
+            return file.position();
+        }
+
+        @Override
+        public FileChannel position(long position) throws IOException {
+            file.position(position);
+            return this;
+        }
+
+        @Override
+        public long size() throws IOException {
+            return file.size();
+        }
+
+        @Override
+        public FileChannel truncate(long size) throws IOException {
+            file.truncate(size);
+            return this;
+        }
+
+        @Override
+        public void force(boolean metaData) throws IOException {
+            file.force(metaData);
+        }
+
+        @Override
+        public FileLock tryLock(long position, long size, boolean shared) throws IOException {
+            return file.tryLock(position, size, shared);
+        }
+
+        @Override
+        protected void implCloseChannel() throws IOException {
+            file.close();
+        }
+    }
+}
