@@ -88,6 +88,7 @@ module org.tallystick.core {
             org.tallystick.ballot,
             org.tallystick.node,
             org.tallystick.projection,
+            org.tallystick.signers,
             org.tallystick.storage;
     exports org.tallystick.internal.http to
             org.tallystick.anchor,

@@ -39,6 +39,13 @@ public final class DurableFile {
         write(file, draft, content, true);
     }
 
+    /** Adds a line to a file, or makes one with it. It is on the disk when this returns; a crash before that can leave a part. */
+    public static void appendLine(Path file, String line) throws IOException {
+        Files.writeString(file, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        sync(file, StandardOpenOption.WRITE);
+        syncName(file);
+    }
+
     /**
      * Opens what a user has named. The JDK's stream seeks to learn what is available, and on Java 21 also before it reads many
      * bytes; that fails on a pipe.

@@ -37,6 +37,19 @@ class DurableFileTest {
     }
 
     @Test
+    void linesAreAppendedAlsoOnAnInterruptedThread() throws IOException {
+        Thread.currentThread().interrupt();
+        try {
+            DurableFile.appendLine(draft, "first");
+            DurableFile.appendLine(draft, "second");
+        } finally {
+            assertThat(Thread.interrupted()).isTrue();
+        }
+
+        assertThat(Files.readString(draft)).isEqualTo("first\nsecond\n");
+    }
+
+    @Test
     void aMissingDraftLeavesTheFile() {
         assertThatThrownBy(() -> DurableFile.replaceBy(file, draft)).isInstanceOf(NoSuchFileException.class);
 

@@ -3,7 +3,6 @@ package org.tallystick.node.cli;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,6 +25,7 @@ import org.tallystick.crypto.Signer;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.internal.files.DurableFile;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractRef;
@@ -252,11 +252,7 @@ final class FoundingCommands {
             GenesisFile.save(settings.path(Setting.GENESIS), genesis);
             if (!peers.isEmpty()) {
                 String inOneLine = peers.strip().replaceAll("[,\\s]+", ",");
-                Files.writeString(
-                        settings.file(Tallystick.FILE),
-                        "\npeers=" + inOneLine + "\n",
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.APPEND);
+                DurableFile.appendLine(settings.file(Tallystick.FILE), "\npeers=" + inOneLine);
             }
             String advice =
                     shared.map(Join::warningOfSharing).orElseGet(() -> advice(genesis, isValidator && isGovernor));

@@ -21,6 +21,7 @@ import org.tallystick.node.NodeSettings;
 import org.tallystick.node.cli.Tallystick.Local;
 import org.tallystick.node.cli.Tallystick.Remote;
 import org.tallystick.node.cli.Tallystick.Reply;
+import org.tallystick.node.internal.tenant.FileTrees;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
@@ -122,11 +123,11 @@ final class StoreCommands {
         /** A mount point cannot be replaced, so it gets the parts. */
         private static void moveInto(Path restored, Path store) throws IOException {
             if (!Files.exists(store)) {
-                Files.move(restored, store);
+                FileTrees.rename(restored, store);
                 return;
             }
             for (String part : PARTS) {
-                Files.move(restored.resolve(part), store.resolve(part));
+                FileTrees.rename(restored.resolve(part), store.resolve(part));
             }
         }
 

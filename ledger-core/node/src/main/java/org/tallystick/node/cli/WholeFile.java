@@ -1,19 +1,12 @@
 package org.tallystick.node.cli;
 
-import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import org.tallystick.internal.files.DurableFile;
 
-/** Writes files so that a full disk or a signal leaves the old content or the new one, never a part. */
+/** Writes files so that a full disk, a signal or a loss of power leaves the old content or the new one, never a part. */
 final class WholeFile {
-    /** Each write waits for the disk, so there should be few. */
-    private static final int BUFFER_BYTES = 1 << 20;
-
     private WholeFile() {}
 
     /** Makes or replaces a file that only its owner can read. Through a link, it replaces the link's target. */
@@ -28,15 +21,6 @@ final class WholeFile {
         }
         Path target = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath();
         Path draft = Files.createTempFile(target.getParent(), "." + target.getFileName(), ".tmp");
-        try {
-            try (OutputStream out = Files.newOutputStream(draft, StandardOpenOption.WRITE, StandardOpenOption.SYNC)) {
-                BufferedOutputStream buffered = new BufferedOutputStream(out, BUFFER_BYTES);
-                content.writeTo(buffered);
-                buffered.flush();
-            }
-            Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(draft);
-        }
+        DurableFile.replace(target, draft, content);
     }
 }

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.files.DurableFile;
 import org.tallystick.model.Bytes;
 import org.tallystick.signers.DeviceException;
 
@@ -58,7 +59,7 @@ final class PinGuard {
             }
             rejectedVersion = version;
             List<String> all = Stream.concat(noted.stream(), Stream.of(version)).toList();
-            write(note, all);
+            add(note, version);
             throw rejected("the token has rejected the PIN (" + fault.getMessage() + ")", note, all);
         } finally {
             Arrays.fill(pin, (byte) 0);
@@ -101,9 +102,9 @@ final class PinGuard {
         }
     }
 
-    private static void write(Path note, List<String> versions) {
+    private static void add(Path note, String version) {
         try {
-            Files.write(note, versions);
+            DurableFile.appendLine(note, version);
         } catch (IOException e) {
             LOG.warn("{} cannot be written, so the next start will try the rejected PIN again", note);
         }
