@@ -57,9 +57,12 @@ final class KeyFolder {
         }
     }
 
+    /** No loss of power brings the key back, which would offer a stolen one as the next spare. */
     void destroy(Bytes publicKey) {
         try {
-            Files.deleteIfExists(fileOf(publicKey));
+            if (Files.deleteIfExists(fileOf(publicKey))) {
+                TownDisk.syncNames(folder);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot delete a key in " + folder, e);
         }
