@@ -79,14 +79,17 @@ final class TransactionManagers {
                 new TransactionTemplate(manager).execute(status -> new JdbcTemplate(database).execute(question)));
     }
 
-    /** JDBC forbids a commit on a connection that takes part in a global transaction. */
+    /** JDBC forbids a commit, and turning auto-commit on, for a connection that takes part in a global transaction. */
     private static boolean isEnlisted(Connection connection) throws SQLException {
         connection.createStatement().close(); // some pools enlist a connection only now
-        if (connection.getAutoCommit()) {
-            return false;
-        }
+        boolean isAutoCommit =
+                connection.getAutoCommit(); // PostgreSQL's driver also reports it in a global transaction
         try {
-            connection.commit();
+            if (isAutoCommit) {
+                connection.setAutoCommit(true);
+            } else {
+                connection.commit();
+            }
             return false;
         } catch (SQLException e) {
             return true;

@@ -44,6 +44,7 @@ class JdbcListenerPositionsTest {
     private static final class EnlistingPool extends DelegatingDataSource {
         private final Thread owner = Thread.currentThread();
         private Connection enlisted;
+        private boolean reportsAutoCommit;
 
         EnlistingPool(DataSource target) {
             super(target);
@@ -57,7 +58,9 @@ class JdbcListenerPositionsTest {
             ProxyFactory handle = new ProxyFactory(Connection.class, (MethodInterceptor)
                     call -> switch (call.getMethod().getName()) {
                         case "close" -> null;
-                        case "commit", "rollback" -> throw new SQLException("not in a global transaction");
+                        case "getAutoCommit" -> reportsAutoCommit;
+                        case "commit", "rollback", "setAutoCommit" ->
+                            throw new SQLException("not in a global transaction");
                         default -> call.proceed();
                     });
             handle.setTarget(enlisted);
@@ -108,6 +111,14 @@ class JdbcListenerPositionsTest {
                         .executeWithoutResult(
                                 status -> new JdbcTemplate(new DelegatingDataSource(pool)) // as JPA connects
                                         .update("insert into notes values (1)")));
+    }
+
+    /** So does PostgreSQL's driver behind that of Narayana. */
+    @Test
+    void aConnectionCanJoinAGlobalTransactionAndStillReportAutoCommit() {
+        pool.reportsAutoCommit = true;
+
+        assertThat(TransactionManagers.of(pool, beans).get()).isSameAs(manager);
     }
 
     @Test
