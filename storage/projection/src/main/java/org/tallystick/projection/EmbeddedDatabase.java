@@ -150,8 +150,10 @@ final class EmbeddedDatabase extends DataSourceView implements Crashes {
 
     private static DataSource sourceOf(Path name, String settings) {
         JdbcDataSource h2 = new JdbcDataSource();
+        boolean isCopy = name.endsWith(COPY); // synced once, before it replaces the file
         // It survives interrupts, and has no shutdown hook.
-        h2.setURL("jdbc:h2:" + H2WriteOrder.nameOf("retry:" + name) + ";DB_CLOSE_ON_EXIT=FALSE" + settings);
+        String path = "retry:" + name;
+        h2.setURL("jdbc:h2:" + (isCopy ? path : H2WriteOrder.nameOf(path)) + ";DB_CLOSE_ON_EXIT=FALSE" + settings);
         return h2;
     }
 

@@ -46,9 +46,18 @@ final class H2Checkpoint {
     /** Makes checkpoints go to the database of a connection. */
     Connection follow(Connection connection) throws SQLException {
         if (connection.unwrap(JdbcConnection.class).getSession() instanceof SessionLocal session) {
-            store = session.getDatabase().getStore();
+            Store open = session.getDatabase().getStore();
+            if (!open.equals(store)) {
+                configure(open.getMvStore());
+                store = open;
+            }
         }
         return connection;
+    }
+
+    private static void configure(MVStore maps) {
+        maps.setAutoCommitDelay(WRITE_DELAY_MS);
+        H2WriteOrder.stopQueueing(maps);
     }
 
     /** Gives up if other threads keep writing. Writes nothing while the database is idle. */
@@ -58,7 +67,9 @@ final class H2Checkpoint {
             return;
         }
         try {
-            open.getMvStore().setAutoCommitDelay(WRITE_DELAY_MS);
+            if (open.getMvStore().getAutoCommitDelay() != WRITE_DELAY_MS) { // the host has set another
+                configure(open.getMvStore());
+            }
             saveUntilWhole(open);
         } catch (IOException | MVStoreException e) { // if H2 has failed, the next statement reports it
             LOG.debug("the lists get no checkpoint", SafeText.thrown(e));

@@ -1,13 +1,19 @@
 package org.tallystick.projection;
 
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import org.h2.engine.Constants;
+import org.h2.mvstore.FileStore;
+import org.h2.mvstore.MVStore;
 import org.h2.store.fs.FileBase;
 import org.h2.store.fs.FilePath;
 import org.h2.store.fs.FilePathWrapper;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.model.SafeText;
 
 /**
  * Makes the writes of H2 reach the disk in their order, so that a loss of power leaves a file that a kill could have left.
@@ -17,6 +23,7 @@ import org.h2.store.fs.FilePathWrapper;
  * older than a {@code CHECKPOINT SYNC}, and have rows whose erasure the node has confirmed.
  */
 final class H2WriteOrder {
+    private static final Logger LOG = LoggerFactory.getLogger(SqlProjection.class);
     private static final String SCHEME = "tallystick-ordered";
 
     /** A chunk is a number of such blocks. H2 takes it for whole if the first and the last belong together. */
@@ -31,6 +38,20 @@ final class H2WriteOrder {
     /** The name under which H2 opens a database in this way. */
     static String nameOf(String database) {
         return SCHEME + ":" + database;
+    }
+
+    /**
+     * Makes the thread that saves also write. H2 otherwise queues several large chunks in the heap, when the disk is slower than
+     * a transaction. It has no setting for that, and begins to queue again when its write delay changes.
+     */
+    static void stopQueueing(MVStore maps) {
+        try {
+            Method shutdown = FileStore.class.getDeclaredMethod("shutdownExecutors");
+            shutdown.setAccessible(true);
+            shutdown.invoke(maps.getFileStore());
+        } catch (ReflectiveOperationException | RuntimeException e) { // the order of writes holds all the same
+            LOG.debug("this version of H2 keeps queueing its chunks", SafeText.thrown(e));
+        }
     }
 
     /** A file under the scheme. Public, since H2 makes it by reflection. */

@@ -283,6 +283,18 @@ class EmbeddedDatabaseTest {
     }
 
     @Test
+    void noChunksWaitInTheHeapForASlowDisk() throws SQLException {
+        try (Connection open = source().getConnection()) {
+            SessionLocal session =
+                    (SessionLocal) open.unwrap(JdbcConnection.class).getSession();
+
+            assertThat(session.getDatabase().getStore().getMvStore().getFileStore())
+                    .extracting("serializationExecutor", "bufferSaveExecutor")
+                    .containsOnlyNulls();
+        }
+    }
+
+    @Test
     void theEndOfAChunkIsWrittenAfterItsBody() throws IOException {
         Path file = directory.resolve("chunks.mv.db");
         ByteBuffer chunk = ByteBuffer.allocate(3 * BLOCK).put(3 * BLOCK - 1, (byte) 1);
