@@ -82,8 +82,8 @@ final class TransactionManagers {
     /** JDBC forbids a commit, and turning auto-commit on, for a connection that takes part in a global transaction. */
     private static boolean isEnlisted(Connection connection) throws SQLException {
         connection.createStatement().close(); // some pools enlist a connection only now
-        boolean isAutoCommit =
-                connection.getAutoCommit(); // PostgreSQL's driver also reports it in a global transaction
+        // PostgreSQL's driver also reports auto-commit in a global transaction.
+        boolean isAutoCommit = connection.getAutoCommit();
         try {
             if (isAutoCommit) {
                 connection.setAutoCommit(true);

@@ -69,8 +69,8 @@ final class H2WriteOrder {
     }
 
     /** Writes the last block of a chunk when the others are on the disk, which may store the blocks of one write in any order. */
-    @SuppressWarnings(
-            "UnsynchronizedOverridesSynchronized") // they use no shared position, and no read should wait for the disk
+    // Its methods use no shared position, and no read should wait for the disk.
+    @SuppressWarnings("UnsynchronizedOverridesSynchronized")
     private static final class LastBlockLast extends FileBase {
         private final FileChannel file;
 
