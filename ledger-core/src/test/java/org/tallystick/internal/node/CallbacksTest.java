@@ -31,10 +31,12 @@ import org.tallystick.contract.StateReader;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
+import org.tallystick.spi.storage.WriteBatch;
 import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.TokenCalls;
 import org.tallystick.testkit.node.SoloLedger;
 import org.tallystick.testkit.store.InMemoryStorage;
+import org.tallystick.testkit.store.StorageFaults;
 
 /** What code of the application may do where the ledger calls it: wait for anything, throw anything, close the ledger. */
 @Timeout(60)
@@ -99,6 +101,16 @@ class CallbacksTest {
         }
     }
 
+    private void holdCommitsUntil(CompletableFuture<Void> release) {
+        disk.faults(new StorageFaults() {
+            @Override
+            public Commit onCommit(WriteBatch batch) {
+                release.join();
+                return Commit.APPLIED;
+            }
+        });
+    }
+
     private static void assertEnded(Subscription subscription, Class<? extends Throwable> reason) {
         assertThat(subscription.ended())
                 .failsWithin(SOON)
@@ -149,13 +161,20 @@ class CallbacksTest {
     @Test
     void closingWaitsForNoCallbackAndEndsWhatTheyWaitFor() {
         ledger.chain().subscribe(0, block -> block());
-        CompletableFuture<SubmitResult> first = issue();
-        first.thenRun(this::block);
+        // This thread would run the callbacks of a future that is complete already, or that it waits for.
+        CompletableFuture<Void> callbacksAdded = new CompletableFuture<>();
+        holdCommitsUntil(callbacksAdded);
+        CompletableFuture<Void> blocking = new CompletableFuture<>();
+        issue().thenRun(() -> {
+            blocking.complete(null);
+            block();
+        });
         CompletableFuture<Boolean> waiting = new CompletableFuture<>();
         Subscription idle = ledger.chain().subscribe(1_000, block -> {});
         issue().thenRun(() ->
                 waiting.complete(idle.ended().handle((none, end) -> end != null).join()));
-        assertThat(first).succeedsWithin(SOON);
+        callbacksAdded.complete(null);
+        assertThat(blocking).succeedsWithin(SOON);
         assertThat(CompletableFuture.runAsync(ledger::close)).succeedsWithin(Duration.ofSeconds(3));
         assertThat(released.getCount()).as("they still block").isEqualTo(1);
         assertThat(disk.isOpen()).isFalse();

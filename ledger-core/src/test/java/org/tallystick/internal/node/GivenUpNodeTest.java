@@ -58,9 +58,14 @@ class GivenUpNodeTest {
     }
 
     private static StorageFaults commitsThrow(StorageException.Kind kind) {
+        return commitsThrow(kind, CompletableFuture.completedFuture(null));
+    }
+
+    private static StorageFaults commitsThrow(StorageException.Kind kind, CompletableFuture<Void> notBefore) {
         return new StorageFaults() {
             @Override
             public Commit onCommit(WriteBatch batch) {
+                notBefore.join();
                 throw new StorageException(kind, "made for the test");
             }
 
@@ -83,10 +88,13 @@ class GivenUpNodeTest {
     void anApplicationMayWaitForTheDiskWhereItHearsOfTheFault() throws Exception {
         AccountClient account = open(new SoloLedger().storage(disk));
         issue(account).get();
-        disk.faults(commitsThrow(StorageException.Kind.IO));
+        // A callback that is added to a completed future would run on this thread, and wait for itself.
+        CompletableFuture<Void> callbacksAdded = new CompletableFuture<>();
+        disk.faults(commitsThrow(StorageException.Kind.IO, callbacksAdded));
         List<CompletableFuture<Void>> calls = List.of(
                 issue(account).thenAccept(result -> awaitRunning()),
                 issue(account).thenAccept(result -> awaitRunning()));
+        callbacksAdded.complete(null);
         awaitStall();
         disk.faults(StorageFaults.NONE);
         for (CompletableFuture<Void> call : calls) {
