@@ -43,6 +43,10 @@ export default {
   'letter.greeting': 'Beste {name},',
   'letter.intro': 'Wij hebben besloten dat u dit tegoed krijgt:',
   'letter.grant': '{member}: {amount} ({title})',
+  'letter.subjectOfWithdrawal': 'Besluit: uw tegoed is ingetrokken',
+  'letter.introOfWithdrawal': 'Wij hebben dit besloten over uw tegoed:',
+  'letter.withdrawal': '{member}: ingetrokken ({title})',
+  'letter.askWhy': 'Wilt u weten waarom? Vraag een medewerker om uitleg, of om opnieuw te kijken: {help}.',
   'letter.terms': 'Voor {purpose}. Van {first:day} tot en met {last:day}.',
   'letter.schoolCosts': 'kosten van school',
   'letter.scan':

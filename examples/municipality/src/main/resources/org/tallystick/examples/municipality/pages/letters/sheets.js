@@ -31,28 +31,51 @@ import { t } from './texts.js';
 export function decisionSheets(letters, language) {
   const say = t.in(language);
   return letters.map((decision) => {
-    const caption = say('letter.scan', { address: town.publicUrl });
-    const start = decision.code
-      ? [
-          codeBox(caption, decision.code, qrPicture(`${town.publicUrl}#/holder?code=${decision.code}`)),
-          el('p', say('letter.worksOnce')),
-        ]
-      : el('p', say('letter.onYourPhone'));
-    return sheet(decision, language, say('letter.subject'), [
-      el('p', say('letter.intro')),
+    const givesCredit = !decision.rights.every(isWithdrawn);
+    return sheet(decision, language, say(givesCredit ? 'letter.subject' : 'letter.subjectOfWithdrawal'), [
+      el('p', say(decision.rights.some(isWithdrawn) ? 'letter.introOfWithdrawal' : 'letter.intro')),
       el(
         'ul',
-        decision.rights.map((right) => grantLine(right, language)),
+        decision.rights.map((right) => (isWithdrawn(right) ? withdrawalLine : grantLine)(right, language)),
       ),
-      start,
-      el('h3', say('letter.why')),
-      el('p', say('letter.ground', { regulation: town.regulation || say('letter.rules'), income: decision.income })),
-      offersOf(decision).map((offer) => el('small', ruleOf(offer, language))),
-      el('p', say('letter.byProgram', { help: town.help })),
+      decision.code ? codeLines(decision.code, language) : givesCredit && el('p', say('letter.onYourPhone')),
+      givesCredit ? groundLines(decision, language) : el('p', say('letter.askWhy', { help: town.help })),
       el('h3', say('letter.disagree')),
       el('p', say('letter.objection', { until: decision.lastDayToObject, objections: town.objections })),
     ]);
   });
+}
+
+/** @param {AnnouncedRight} right */
+function isWithdrawn({ granted }) {
+  return Number(granted.units) === 0;
+}
+
+/**
+ * @param {string} code
+ * @param {Language} language
+ */
+function codeLines(code, language) {
+  const say = t.in(language);
+  const caption = say('letter.scan', { address: town.publicUrl });
+  return [
+    codeBox(caption, code, qrPicture(`${town.publicUrl}#/holder?code=${code}`)),
+    el('p', say('letter.worksOnce')),
+  ];
+}
+
+/**
+ * @param {DecisionLetter} decision
+ * @param {Language} language
+ */
+function groundLines(decision, language) {
+  const say = t.in(language);
+  return [
+    el('h3', say('letter.why')),
+    el('p', say('letter.ground', { regulation: town.regulation || say('letter.rules'), income: decision.income })),
+    offersOf(decision).map((offer) => el('small', ruleOf(offer, language))),
+    el('p', say('letter.byProgram', { help: town.help })),
+  ];
 }
 
 /**
@@ -110,9 +133,18 @@ function grantLine({ member, offer, granted, first, last }, language) {
   );
 }
 
+/**
+ * @param {AnnouncedRight} right
+ * @param {Language} language
+ */
+function withdrawalLine({ member, offer }, language) {
+  return el('li', el('b', t.in(language)('letter.withdrawal', { member, title: offer.title })));
+}
+
 /** @param {DecisionLetter} decision */
 function offersOf({ rights }) {
-  return [...new Map(rights.map(({ offer }) => [JSON.stringify(offer), offer])).values()];
+  const offers = rights.filter((right) => !isWithdrawn(right)).map(({ offer }) => offer);
+  return [...new Map(offers.map((offer) => [JSON.stringify(offer), offer])).values()];
 }
 
 /**
