@@ -42,12 +42,13 @@ public final class Agreement extends CareRecords {
         BookRules books = new BookRules(bookTables);
         WorkBook works = new WorkBook(tables);
         InvoiceRules invoices = new InvoiceRules(tables, works, books);
+        SilenceRules silence = new SilenceRules(tables, works);
         registerParties(new PartyRules(tables));
         registerTerms(new TermsRules(tables, signatories, new AmendmentCheck(tables), works));
-        registerWork(new WorkRules(tables, signatories, works, invoices, care), new SilenceRules(tables, works));
+        registerWork(new WorkRules(tables, signatories, works, invoices, care), silence);
         act(IssueInvoice.class, invoices::issue);
         query(InvoiceEvidence.class, invoices::evidence);
-        query(ErrandsOf.class, new Errands(tables)::due);
+        query(ErrandsOf.class, new Errands(tables, silence)::due);
         registerLookups(tables);
         registerBooks(bookTables, books, new SettlementRules(bookTables));
     }
@@ -122,6 +123,7 @@ public final class Agreement extends CareRecords {
         act(RejectLines.class, silence::rejectLines);
         act(AnnounceSilence.class, silence::announce);
         act(AcceptBySilence.class, silence::accept);
+        act(PostponeSilence.class, silence::postpone);
     }
 
     private CareRules makeCareRules(AgreementTables tables) {

@@ -19,6 +19,7 @@ final class AgreementDutch {
             RejectLines = De regels van {works} ontbreken of wijken af.
             AnnounceSilence = Aanzegging: stilzwijgen aanvaardt {works}.
             AcceptBySilence = Aanvaard {works} stilzwijgend.
+            PostponeSilence = Stel het stilzwijgen over {works} een dag uit.
             IssueInvoice = Factureer {period} van {agreement}.
             NoteBooked = {party.name} heeft {invoices} geboekt.
             NoteDelivery = {party.name} heeft de posten tot en met {number} afgehandeld.
@@ -173,6 +174,7 @@ final class AgreementDutch {
             WorkDecision.DISPUTE = betwist
 
             acceptBySilence = stilzwijgend aanvaarden
+            postponeSilence = stilzwijgen uitstellen
             accepted = aanvaard
             accrueYear = jaar afgrenzen
             acknowledgeWork = ontvangst bevestigen

@@ -19,6 +19,7 @@ final class AgreementEnglish {
             RejectLines = The lines of {works} are missing or differ.
             AnnounceSilence = Notice: silence will accept {works}.
             AcceptBySilence = Accept {works} by silence.
+            PostponeSilence = Postpone silence on {works} by a day.
             IssueInvoice = Bill {period} of {agreement}.
             NoteBooked = {party.name} has booked {invoices}.
             NoteDelivery = {party.name} has handled its entries up to {number}.

@@ -14,15 +14,18 @@ import org.tallystick.contracts.agreement.WorkRecords.AcceptBySilence;
 import org.tallystick.contracts.agreement.WorkRecords.AnnounceSilence;
 import org.tallystick.contracts.agreement.WorkRecords.Errand;
 import org.tallystick.contracts.agreement.WorkRecords.ErrandsOf;
+import org.tallystick.contracts.agreement.WorkRecords.PostponeSilence;
 import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
 import org.tallystick.model.Hash;
 
 /** Finds the calls that are due for the work of one host. Each succeeds, unless the state changes first. */
-record Errands(AgreementTables tables) {
-    /** How many due statements of one state an answer examines. */
-    private static final int MAX_EXAMINED = 1_000;
+record Errands(AgreementTables tables, SilenceRules silence) {
+    /** How many due statements of one state an answer examines for silence. It has room for those that are not postponed yet. */
+    private static final int MAX_FOR_SILENCE = 2 * WorkRecords.MAX_WORKS;
+
+    private static final int MAX_FOR_INVOICES = 1_000;
 
     /** Each read is this many times as long as the last. So the usual answer, in which nothing is due, is cheap. */
     private static final int GROWTH = 10;
@@ -30,20 +33,24 @@ record Errands(AgreementTables tables) {
     List<Errand> due(ErrandsOf query, StateReader state) throws ContractRevert {
         String host = query.host().host();
         List<Errand> errands = new ArrayList<>();
+        List<Hash> hindered = new ArrayList<>();
         List<Hash> toAnnounce =
-                toAnnounce(state, forSilence(state, dueIn(state, host, WorkState.ACKNOWLEDGED, query.now())));
+                toAnnounce(state, forSilence(state, host, WorkState.ACKNOWLEDGED, query.now(), hindered));
         if (!toAnnounce.isEmpty()) {
             errands.add(new AnnounceSilence(toAnnounce));
         }
-        List<Hash> silent =
-                forSilence(state, dueIn(state, host, WorkState.NOTICED, running(state, query.now()))).stream()
-                        .limit(WorkRecords.MAX_WORKS)
-                        .map(work -> work.key())
-                        .toList();
+        List<Hash> silent = forSilence(state, host, WorkState.NOTICED, running(state, query.now()), hindered).stream()
+                .limit(WorkRecords.MAX_WORKS)
+                .map(work -> work.key())
+                .toList();
         if (!silent.isEmpty()) {
             errands.add(new AcceptBySilence(silent));
         }
-        for (StateMap.Entry<Hash, WorkRow> work : dueIn(state, host, WorkState.ACCEPTED, query.now())) {
+        if (hindered.size() >= WorkRecords.MAX_WORKS) { // fewer hide nothing, and are not worth a call
+            errands.add(new PostponeSilence(List.copyOf(hindered.subList(0, WorkRecords.MAX_WORKS))));
+        }
+        for (StateMap.Entry<Hash, WorkRow> work :
+                dueIn(state, host, WorkState.ACCEPTED, query.now(), MAX_FOR_INVOICES)) {
             WorkEntry entry = work.value().entry();
             Errand issue = new IssueInvoice(entry.agreement(), entry.version(), entry.period());
             if (errands.size() < WorkRecords.MAX_WORKS && !errands.contains(issue)) {
@@ -53,13 +60,15 @@ record Errands(AgreementTables tables) {
         return errands;
     }
 
-    /** Without those of a suspended supplier or a removed client. */
-    private List<StateMap.Entry<Hash, WorkRow>> forSilence(StateReader state, List<StateMap.Entry<Hash, WorkRow>> due)
-            throws ContractRevert {
+    /** Returns those that silence can take, and adds the others to {@code hindered}. */
+    private List<StateMap.Entry<Hash, WorkRow>> forSilence(
+            StateReader state, String host, WorkState of, Instant now, List<Hash> hindered) throws ContractRevert {
         Acknowledgers acknowledgers = new Acknowledgers(tables);
         List<StateMap.Entry<Hash, WorkRow>> kept = new ArrayList<>();
-        for (StateMap.Entry<Hash, WorkRow> work : due) {
-            if (!tables.isSuspended(state, work.value().supplier()) && acknowledgers.canObject(state, work.key())) {
+        for (StateMap.Entry<Hash, WorkRow> work : dueIn(state, host, of, now, MAX_FOR_SILENCE)) {
+            if (silence.isHindered(state, acknowledgers, work.key(), work.value())) {
+                hindered.add(work.key());
+            } else {
                 kept.add(work);
             }
         }
@@ -82,11 +91,12 @@ record Errands(AgreementTables tables) {
         return ids;
     }
 
-    private List<StateMap.Entry<Hash, WorkRow>> dueIn(StateReader state, String host, WorkState of, Instant now) {
+    private List<StateMap.Entry<Hash, WorkRow>> dueIn(
+            StateReader state, String host, WorkState of, Instant now, int max) {
         StateMap.Index<Hash, WorkRow>.Range works =
                 tables.worksByDue().entries(state).under(host, of);
         List<StateMap.Entry<Hash, WorkRow>> due = List.of();
-        for (int size = 1; size <= MAX_EXAMINED && due.size() == size / GROWTH; size *= GROWTH) {
+        for (int size = 1; size <= max && due.size() == size / GROWTH; size *= GROWTH) {
             due = works.first(size).stream()
                     .filter(work -> !work.value().due().orElseThrow().isAfter(now))
                     .toList();

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.StateReader;
 import org.tallystick.contracts.agreement.TermsRecords.Silence;
 import org.tallystick.contracts.agreement.TermsRecords.SupplierSuspended;
 import org.tallystick.contracts.agreement.WorkRecords.AcceptBySilence;
@@ -18,6 +19,7 @@ import org.tallystick.contracts.agreement.WorkRecords.BeyondSilence;
 import org.tallystick.contracts.agreement.WorkRecords.DisputeGround;
 import org.tallystick.contracts.agreement.WorkRecords.NotYetDue;
 import org.tallystick.contracts.agreement.WorkRecords.Objection;
+import org.tallystick.contracts.agreement.WorkRecords.PostponeSilence;
 import org.tallystick.contracts.agreement.WorkRecords.RejectLines;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
@@ -28,6 +30,8 @@ import org.tallystick.model.Hash;
 record SilenceRules(AgreementTables tables, WorkBook works) {
     /** How long after the acknowledgement a keeper is asked to give notice. */
     private static final Duration UNTIL_NOTICE = Duration.ofDays(1);
+
+    private static final Duration POSTPONEMENT = Duration.ofDays(1);
 
     void acknowledge(AcknowledgeWork call, CallContext context) throws ContractRevert {
         Instant now = context.timestamp();
@@ -93,6 +97,31 @@ record SilenceRules(AgreementTables tables, WorkBook works) {
             require(!now.isBefore(end), new NotYetDue(end));
             works.accept(context, id, work, Optional.empty());
         }
+    }
+
+    void postpone(PostponeSilence call, CallContext context) throws ContractRevert {
+        Acknowledgers acknowledgers = new Acknowledgers(tables);
+        for (Hash id : call.works()) {
+            WorkRow work = tables.work(context, id);
+            Signatories.requireClerk(context, work.supplier());
+            boolean isNoticed = work.state() == WorkState.NOTICED;
+            works.requireState(context, work, isNoticed || work.state() == WorkState.ACKNOWLEDGED);
+            Instant now = isNoticed ? running(context, context.timestamp()) : context.timestamp();
+            boolean isDue = work.due().filter(due -> !due.isAfter(now)).isPresent();
+            if (isDue && isHindered(context, acknowledgers, id, work)) {
+                works.write(context, id, new WorkChange(work, work.state()).dueAt(now.plus(POSTPONEMENT)));
+            }
+        }
+    }
+
+    /** Whether silence cannot take the next step with a statement that is acknowledged or noticed, even if it is due. */
+    boolean isHindered(StateReader state, Acknowledgers acknowledgers, Hash id, WorkRow work) throws ContractRevert {
+        if (tables.isSuspended(state, work.supplier()) || !acknowledgers.canObject(state, id)) {
+            return true;
+        }
+        long taken = tables.count(state, AgreementHashes.silentCents(work.entry()));
+        return work.state() == WorkState.ACKNOWLEDGED
+                && !allows(tables.termsOf(state, work).silence(), work, taken);
     }
 
     /** Whether silence can accept a statement, when it has already taken some cents of that period. */

@@ -275,13 +275,19 @@ public abstract class WorkRecords extends TermsRecords {
 
     /** A call that a service makes by itself once it is due. */
     public sealed interface Errand extends Call<Void>
-            permits AnnounceSilence, AcceptBySilence, InvoiceRecords.IssueInvoice {}
+            permits AnnounceSilence, AcceptBySilence, PostponeSilence, InvoiceRecords.IssueInvoice {}
 
     /** The clerk of either side gives notice that silence will accept acknowledged statements. */
     public record AnnounceSilence(@MaxItems(MAX_WORKS) List<Hash> works) implements Call<Void>, Errand {}
 
     /** Any account accepts statements whose term of silence is over. */
     public record AcceptBySilence(@MaxItems(MAX_WORKS) List<Hash> works) implements Call<Void>, Errand {}
+
+    /**
+     * The supplier's clerk moves on by a day the errands of statements that are due, but that silence cannot take now. So they hide
+     * no others from {@link ErrandsOf}. Other statements stay as they are.
+     */
+    public record PostponeSilence(@MaxItems(MAX_WORKS) List<Hash> works) implements Call<Void>, Errand {}
 
     /** A statement or a credit. */
     public record WorkOf(Hash work) implements Query<Optional<WorkRow>> {}

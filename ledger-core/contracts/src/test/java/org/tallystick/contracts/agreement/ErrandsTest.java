@@ -1,17 +1,28 @@
 package org.tallystick.contracts.agreement;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contracts.agreement.InvoiceRecords.IssueInvoice;
+import org.tallystick.contracts.agreement.TermsRecords.PartyOf;
+import org.tallystick.contracts.agreement.TermsRecords.PartyRow;
+import org.tallystick.contracts.agreement.TermsRecords.ReinstateSupplier;
+import org.tallystick.contracts.agreement.TermsRecords.Silence;
+import org.tallystick.contracts.agreement.TermsRecords.SuspendSupplier;
 import org.tallystick.contracts.agreement.WorkRecords.AcceptBySilence;
+import org.tallystick.contracts.agreement.WorkRecords.AcknowledgeWork;
 import org.tallystick.contracts.agreement.WorkRecords.AnnounceSilence;
 import org.tallystick.contracts.agreement.WorkRecords.Errand;
 import org.tallystick.contracts.agreement.WorkRecords.ErrandsOf;
+import org.tallystick.contracts.agreement.WorkRecords.PostponeSilence;
+import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
+import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
+import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
 class ErrandsTest extends WorkBench {
@@ -56,6 +67,65 @@ class ErrandsTest extends WorkBench {
         assertThat(due()).containsExactly(new AnnounceSilence(fitting));
         runAll();
         assertThat(due()).isEmpty();
+    }
+
+    @Test
+    void statementsThatSilenceCannotTakeHideNoOthers() throws ContractRevert {
+        begin(draft -> draft.silence = new Silence(14, Amount.of(TEN_HOURS / 10)));
+        for (int worker = 0; worker < 110; worker++) { // more than an answer examines; only one fits the limit
+            acknowledged(hours(JANUARY, "worker " + worker, 1));
+        }
+        goTo("2027-03-12");
+        begin(draft -> {});
+        Hash behindThem = acknowledged(hours("Anna"));
+        goTo("2027-03-14");
+
+        for (int round = 0; round < 10 && !due().isEmpty(); round++) {
+            runAll();
+        }
+
+        assertThat(due()).isEmpty();
+        assertThat(work(behindThem).state()).isEqualTo(WorkState.NOTICED);
+    }
+
+    @Test
+    void onlyTheSuppliersClerkPostponesAndOnlyWhatIsDueAndHindered() throws ContractRevert {
+        Hash announced = noticed(hours("Anna"));
+        noticed(hours("Bram"));
+        Hash aboveTheLimit = acknowledged(hours("Cas"));
+        WorkRow notYetDue = work(aboveTheLimit);
+        PostponeSilence both = new PostponeSilence(List.of(announced, aboveTheLimit));
+        supplier.send(both);
+        assertThat(work(aboveTheLimit)).isEqualTo(notYetDue);
+
+        goTo("2027-04-01");
+        WorkRow unhindered = work(announced);
+        assertThatThrownBy(() -> client.send(both)).isInstanceOf(ContractRevert.class);
+        supplier.send(both);
+
+        assertThat(work(announced)).isEqualTo(unhindered);
+        assertThat(work(aboveTheLimit).due().orElseThrow()).isAfter(bench.now());
+    }
+
+    @Test
+    void aPostponedTermEndsADayLaterOnceTheSupplierIsReinstated() throws ContractRevert {
+        admitOutside();
+        begin(draft -> draft.supplier = outside);
+        WorkEntry entry = hours("Anna");
+        List<Hash> works = List.of(entry.id());
+        bench.callAll(
+                client.clerk, preparing(outsideKey, entry), new AcknowledgeWork(works), new AnnounceSilence(works));
+        client.send(new SuspendSupplier(outside));
+        stopFor(Duration.ofDays(3));
+        goTo("2027-04-01");
+
+        client.send(new PostponeSilence(works));
+        PartyRow suspended = bench.query(new PartyOf(outside)).orElseThrow();
+        client.order(new ReinstateSupplier(outside, suspended.suspended().orElseThrow()));
+
+        assertThat(bench.query(new ErrandsOf(client.party, bench.now()))).isEmpty();
+        goTo("2027-04-03");
+        assertThat(bench.query(new ErrandsOf(client.party, bench.now()))).containsExactly(new AcceptBySilence(works));
     }
 
     @Test
