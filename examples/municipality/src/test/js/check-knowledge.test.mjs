@@ -3,7 +3,9 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import test from 'node:test';
 import { readCheckpoint, writeCheckpoint } from '#gateway/js/client/genesis.js';
-import { toHex, verifyProof } from '#gateway/tallystick.js';
+import { rowKey } from '#gateway/js/client/records.js';
+import { readGenesis, toHex, verifyProof } from '#gateway/tallystick.js';
+import * as madeUp from '../../../../../p2p/gateway/src/test/js/made-up-ledger.mjs';
 import { readCatalogue } from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/catalogue.js';
 import { readKnowledge } from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/knowledge.js';
 import { SCHEMA } from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/schema.js';
@@ -14,11 +16,11 @@ import {
 
 /**
  * A browser with an empty cache.
- * @param {{isFull?: boolean}} [options] whether the cache refuses more
+ * @param {{isFull?: boolean, genesis?: typeof GENESIS}} [options] `isFull` makes the cache refuse more
  * @returns {(file?: Uint8Array, inUse?: Uint8Array) => ReturnType<typeof renewKnowledge>} renews from a server that has a
  *   file, or none
  */
-function newBrowser({ isFull = false } = {}) {
+function newBrowser({ isFull = false, genesis = GENESIS } = {}) {
   /** @type {Response | undefined} */
   let kept;
   const cache = {
@@ -31,7 +33,7 @@ function newBrowser({ isFull = false } = {}) {
   Object.assign(navigator, { locks: { request: (/** @type {string} */ _, /** @type {Function} */ work) => work() } });
   return (file, inUse) => {
     globalThis.fetch = async () => (file ? new Response(file.slice()) : Promise.reject(new TypeError('offline')));
-    return renewKnowledge(GENESIS, inUse);
+    return renewKnowledge(genesis, inUse);
   };
 }
 
@@ -66,6 +68,26 @@ test('the browser takes newer knowledge, and keeps it whatever the server sends 
     assert.deepEqual([knowledge.height, Object(problem).reason], [KNOWLEDGE.height, reason]);
     assert.equal((await keptKnowledge(GENESIS))?.height, KNOWLEDGE.height);
   }
+});
+
+test('a file without the earlier epochs makes no way for older knowledge, or for replaced validators', async () => {
+  const { FIRST_EPOCH, newBlock, newEpoch, proofContent, step, valueClaim, withChecksum } = madeUp;
+  const second = newEpoch(1, ['Gouda']);
+  const change = step(newBlock(FIRST_EPOCH, 5, { next: second }));
+  const head = Buffer.from(rowKey(SCHEMA, 'head', null), 'hex').toString();
+  const claims = [valueClaim(head, null, '000000', SCHEMA.contract)]; // absent from an empty state
+  /** @type {(epoch: typeof second, height: number, steps: Buffer[]) => Uint8Array} */
+  const fileAt = (epoch, height, steps) =>
+    Uint8Array.from(withChecksum(proofContent(newBlock(epoch, height), { steps, claims })));
+
+  const renew = newBrowser({ genesis: await readGenesis(madeUp.GENESIS) });
+  const present = fileAt(second, 20, [change]);
+  for (const withdrawn of [fileAt(second, 10, [change]), fileAt(FIRST_EPOCH, 99, [])]) {
+    await renew(present);
+    const { knowledge } = await renew(fileAt(second, 20, []), present);
+    assert.equal((await renew(withdrawn, knowledge.file)).knowledge.height, 20);
+  }
+  assert.equal((await renew(fileAt(second, 30, [change]))).knowledge.height, 30);
 });
 
 test('without knowledge and without a server there is an error, never an empty list', async () => {

@@ -74,7 +74,7 @@ export const GENESIS = concat(
   [FIRST_EPOCH.validatorSet, CLOSED_NETWORK_WITHOUT_NODES, PARAMETERS, NO_CONTRACTS_OR_ACCOUNTS, GOVERNANCE],
 );
 
-const CHAIN_ID = sha256(tag('chain'), GENESIS);
+export const CHAIN_ID = sha256(tag('chain'), GENESIS);
 
 /**
  * The root of a list, and the path to it from one entry (RFC 6962).
@@ -182,13 +182,14 @@ export function receiptClaim(receipt, path) {
 }
 
 /**
- * @param {string} key in the namespace `token`
+ * @param {string} key
  * @param {string | null} value
  * @param {string} keyProof in hexadecimal
+ * @param {string} [space]
  */
-export function valueClaim(key, value, keyProof) {
+export function valueClaim(key, value, keyProof, space = 'token') {
   const optionalValue = value === null ? u8(0) : concat(u8(1), bytes32(Buffer.from(value)));
-  return concat(u8(3), text('token'), text(key), optionalValue, Buffer.from(keyProof, 'hex'));
+  return concat(u8(3), text(space), text(key), optionalValue, Buffer.from(keyProof, 'hex'));
 }
 
 /**

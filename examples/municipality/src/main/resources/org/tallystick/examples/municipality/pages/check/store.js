@@ -76,9 +76,11 @@ export async function renewKnowledge(genesis, inUse) {
     const kept = own && own.height > (stored?.height ?? 0) ? own : stored;
     try {
       const file = await fetchBytes(KNOWLEDGE);
-      const knowledge = await (kept
-        ? updateKnowledge(kept, genesis, file, trust)
-        : readKnowledge(genesis, file, trust));
+      if (kept) {
+        await updateKnowledge(kept, genesis, file, trust);
+      }
+      // The file must also follow from the reader's trust alone. Else the next renewal would drop it, and take any other.
+      const knowledge = await readKnowledge(genesis, file, trust);
       const cache = await caches.open(CACHE);
       await cache.put(genesis.chainId, new Response(file.slice())).catch(() => undefined); // a full disk stops no check
       return { knowledge };
