@@ -2,7 +2,8 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { Lanes, chooseValidUntil } from '#gateway/js/client/submission.js';
-import { LedgerError, connect, safeText } from '#gateway/tallystick.js';
+import { LedgerError, connect, encodeCall, safeText, stateRoot, toHex, verifyProof } from '#gateway/tallystick.js';
+import * as madeUp from './made-up-ledger.mjs';
 import { KEY_A, KEY_B, TIME, VECTORS, builtInSchema, hashOfBytes } from './vectors.mjs';
 
 /** @import { TestContext } from 'node:test' */
@@ -323,4 +324,57 @@ test('no filter of a list or a stream is lost, whatever object holds it', async 
   for (const filters of [new Filters(), new URLSearchParams('limit=1'), new Map([['limit', 1]])]) {
     await assert.rejects(client.list('token', 'Issued', /** @type {never} */ (filters)), { reason: 'MALFORMED' });
   }
+});
+
+/**
+ * Connects to a gateway that proves a schema of the contract `pay`, in which a `Transfer` has some fields.
+ * @param {TestContext} context
+ * @param {{fields: string[], epoch: typeof madeUp.FIRST_EPOCH, steps: Buffer[]}} served read at each request
+ * @param {string[]} [acceptRecoveries]
+ */
+function clientOfSchema(context, served, acceptRecoveries) {
+  context.mock.method(globalThis, 'fetch', async (/** @type {string} */ address) => {
+    const shown = { contract: 'pay', version: 1 };
+    if (!address.includes('/proofs/')) {
+      return Response.json({ encoded: madeUp.GENESIS.toString('hex'), contracts: [shown] });
+    }
+    const Transfer = served.fields.map((name) => ({ name, type: 'int' }));
+    const schema = JSON.stringify({ ...shown, calls: [{ name: 'Transfer' }], types: { Transfer } });
+    const onlyLeaf = '010000';
+    const root = await stateRoot('', Buffer.from('spay'), Buffer.from(schema), Buffer.from(onlyLeaf, 'hex'));
+    const block = madeUp.newBlock(served.epoch, 9, { stateRoot: Buffer.from(root, 'hex') });
+    const claims = [madeUp.valueClaim('spay', schema, onlyLeaf, '')];
+    return new Response(madeUp.withChecksum(madeUp.proofContent(block, { steps: served.steps, claims })));
+  });
+  return connect(URL_OF_GATEWAY, { chainId: madeUp.CHAIN_ID.toString('hex'), acceptRecoveries });
+}
+
+/** @param {import('#gateway/tallystick.js').Client} client */
+async function encodedTransfer(client) {
+  return toHex(encodeCall(await client.schema('pay'), 'Transfer', { amount: 1, invoice: 9 }));
+}
+
+test('a checkpoint withdraws the schemas that replaced validators have proven', async (context) => {
+  const { FIRST_EPOCH, newBlock, newEpoch, proofContent, step, withChecksum } = madeUp;
+  const served = { fields: ['invoice', 'amount'], epoch: FIRST_EPOCH, steps: [] };
+  const client = await clientOfSchema(context, served);
+  assert.match(await encodedTransfer(client), /8000000980000001$/);
+
+  const epoch = newEpoch(1, ['Gouda']);
+  const steps = [step(newBlock(FIRST_EPOCH, 5, { next: epoch }))];
+  const { checkpoint } = await verifyProof(client.genesis, withChecksum(proofContent(newBlock(epoch, 7), { steps })));
+  client.trust = { checkpoint };
+  await assert.rejects(encodedTransfer(client), { reason: 'BAD_PROOF' });
+  Object.assign(served, { fields: ['amount', 'invoice'], epoch });
+  assert.match(await encodedTransfer(client), /8000000180000009$/);
+  assert.equal(await client.schema('pay'), await client.schema('pay'), 'it is proven once');
+});
+
+test('a schema ends with the acceptance of the recovery on which it rests', async (context) => {
+  const epoch = madeUp.newEpoch(1, ['Gouda']);
+  const { id, bytes } = madeUp.recoveryStep(5, epoch, madeUp.GOVERNORS);
+  const client = await clientOfSchema(context, { fields: ['invoice', 'amount'], epoch, steps: [bytes] }, [id]);
+  await encodedTransfer(client);
+  client.trust.acceptRecoveries = [];
+  await assert.rejects(encodedTransfer(client), { reason: 'RECOVERY_NOT_ACCEPTED' });
 });

@@ -8,7 +8,7 @@ import { readGenesis, trustAnchor } from './genesis.js';
 import { requireCrypto } from './keys.js';
 import { bindMethods, copyOptions, snapshot } from './objects.js';
 import { readSteps } from './orders.js';
-import { renewingTrust, verifyProof } from './proofs.js';
+import { basisOf, renewingTrust, verifyProof } from './proofs.js';
 import { BATCH, decodeParts, decodeRecord, provenSchema, rowKey, rowValue } from './records.js';
 import { ResumingStream } from './streams.js';
 import { Lanes, signAndSubmit, submitUntilFinal } from './submission.js';
@@ -126,7 +126,7 @@ export class Client {
   #payment;
   #contracts;
 
-  /** @type {Map<string, Schema>} the schemas that are safe to sign with, by name */
+  /** @type {Map<string, {schema: Schema, basis: string}>} by name; each is safe to sign with while its basis is trusted */
   #trustedSchemas = new Map();
 
   /**
@@ -231,12 +231,13 @@ export class Client {
     const shown = this.#contracts.get(contract);
     const known = [...this.#contracts.keys()].join(', ');
     check(shown, `there is no contract ${contract}; there are ${known}`, 'UNKNOWN_CONTRACT');
+    const basis = basisOf(this.trust);
     let trusted = this.#trustedSchemas.get(contract);
-    if (trusted === undefined || trusted.version !== (shown.version ?? 0)) {
-      trusted = await this.#establishSchema(contract, shown);
+    if (trusted?.basis !== basis || trusted.schema.version !== (shown.version ?? 0)) {
+      trusted = { schema: await this.#establishSchema(contract, shown), basis };
       this.#trustedSchemas.set(contract, trusted);
     }
-    return trusted;
+    return trusted.schema;
   }
 
   /**

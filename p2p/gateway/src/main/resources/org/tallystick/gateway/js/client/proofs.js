@@ -260,6 +260,15 @@ export async function verifyProof(genesis, file, trust = {}) {
 }
 
 /**
+ * A text that changes with the validators that count. What was proven on another basis must be proven again.
+ * @param {Trust} trust
+ * @returns {string}
+ */
+export function basisOf({ checkpoint, acceptRecoveries = [] }) {
+  return JSON.stringify([checkpoint && toHex(checkpoint), acceptRecoveries]);
+}
+
+/**
  * The trust of a client, which keeps the checkpoints that renew it.
  * @param {Trust} options
  * @returns {Trust}
