@@ -52,8 +52,11 @@ final class IssuerKeys {
                         new HeldKey(key, new CertificateIssuer(kit.ledger().chainId(), key, secret)));
     }
 
+    /** Whether this server has a key, as an admitted or a spare one. */
     boolean has(Bytes publicKey) {
-        return folder.find(publicKey).isPresent();
+        return folder.find(publicKey)
+                .filter(key -> isAdmitted(key) || isSpare(key))
+                .isPresent();
     }
 
     Optional<P256Key> spare(Bytes publicKey) {
@@ -64,8 +67,19 @@ final class IssuerKeys {
         return folder.all().stream().filter(this::isSpare).toList();
     }
 
+    /** A key from before a theft is no spare. Its file can outlast the report: in a backup, on an absent volume, or by a crash. */
     private boolean isSpare(P256Key key) {
-        return kit.query(new NumberOf(new Point(key.publicKey()))).isEmpty();
+        return !isAdmitted(key) && folder.theftsBefore(key.publicKey()) >= reportedThefts();
+    }
+
+    private boolean isAdmitted(P256Key key) {
+        return kit.query(new NumberOf(new Point(key.publicKey()))).isPresent();
+    }
+
+    private int reportedThefts() {
+        return Math.toIntExact(TownCatalogue.of(kit).keys().stream()
+                .filter(status -> status.key().stolen().isPresent())
+                .count());
     }
 
     IssuerKeyList list() {
@@ -88,7 +102,7 @@ final class IssuerKeys {
     }
 
     synchronized SpareKey make() {
-        return viewOf(spares().stream().findFirst().orElseGet(folder::make));
+        return viewOf(spares().stream().findFirst().orElseGet(() -> folder.make(reportedThefts())));
     }
 
     private SpareKey viewOf(P256Key key) {
@@ -107,7 +121,7 @@ final class IssuerKeys {
         if (own(TownCatalogue.of(kit), wish.key()).stolen().isEmpty()) {
             request.call(new ReportStolen(wish.key()));
         }
-        spares().forEach(key -> folder.destroy(key.publicKey()));
+        folder.all().stream().filter(key -> !isAdmitted(key)).forEach(key -> folder.destroy(key.publicKey()));
     }
 
     private static IssuerKey own(TownCatalogue catalogue, int number) {

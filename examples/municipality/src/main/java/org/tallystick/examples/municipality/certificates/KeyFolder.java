@@ -2,6 +2,7 @@ package org.tallystick.examples.municipality.certificates;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,6 +21,9 @@ import org.tallystick.model.Hash;
 final class KeyFolder {
     private static final String ENDING = ".seed";
 
+    /** A file has the seed, and then the number of thefts that were reported before it was made. Without the number it is 0. */
+    private static final int MAX_BYTES = Hash.SIZE + Integer.BYTES;
+
     private final Path folder;
 
     KeyFolder(Path folder) {
@@ -27,11 +31,15 @@ final class KeyFolder {
     }
 
     /** Makes a key, and returns when its file is on disk. */
-    P256Key make() {
+    P256Key make(int reportedThefts) {
         Bytes seed = Secrets.random().toBytes();
         P256Key key = P256Key.fromSeed(seed);
+        byte[] content = ByteBuffer.allocate(MAX_BYTES)
+                .put(seed.toArray())
+                .putInt(reportedThefts)
+                .array();
         try {
-            TownDisk.writeSecret(fileOf(key.publicKey()), seed);
+            TownDisk.writeSecret(fileOf(key.publicKey()), Bytes.wrap(content));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot keep a key in " + folder, e);
         }
@@ -41,6 +49,14 @@ final class KeyFolder {
     /** Empty if there is no file for this public key, or if the file is damaged. */
     Optional<P256Key> find(Bytes publicKey) {
         return read(fileOf(publicKey)).filter(key -> key.publicKey().equals(publicKey));
+    }
+
+    /** How many thefts had been reported when a key was made. */
+    int theftsBefore(Bytes publicKey) {
+        return contentOf(fileOf(publicKey))
+                .filter(content -> content.length == MAX_BYTES)
+                .map(content -> ByteBuffer.wrap(content).getInt(Hash.SIZE))
+                .orElse(0);
     }
 
     /** In the order of their public keys. */
@@ -57,7 +73,7 @@ final class KeyFolder {
         }
     }
 
-    /** No loss of power brings the key back, which would offer a stolen one as the next spare. */
+    /** No loss of power brings the key back. */
     void destroy(Bytes publicKey) {
         try {
             if (Files.deleteIfExists(fileOf(publicKey))) {
@@ -73,10 +89,14 @@ final class KeyFolder {
     }
 
     private static Optional<P256Key> read(Path file) {
+        return contentOf(file)
+                .map(content -> P256Key.fromSeed(Bytes.wrap(content).slice(0, Hash.SIZE)));
+    }
+
+    private static Optional<byte[]> contentOf(Path file) {
         try {
-            return Files.isRegularFile(file) && Files.size(file) == Hash.SIZE
-                    ? Optional.of(P256Key.fromSeed(Bytes.copyOf(Files.readAllBytes(file))))
-                    : Optional.empty();
+            long size = Files.isRegularFile(file) ? Files.size(file) : 0;
+            return size == Hash.SIZE || size == MAX_BYTES ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + file, e);
         }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.tallystick.examples.municipality.certificates.BenchCounter.ANNA;
 import static org.tallystick.examples.municipality.certificates.BenchCounter.BRAM;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,10 +27,13 @@ import org.tallystick.examples.municipality.certificates.CertificateOperations.R
 import org.tallystick.examples.municipality.certificates.CertificateOperations.SpareKey;
 
 class IssuerKeysTest {
+    @TempDir
+    Path keys;
+
     private BenchCounter counter;
 
     @BeforeEach
-    void open(@TempDir Path keys) {
+    void open() {
         counter = new BenchCounter(keys);
     }
 
@@ -68,6 +73,23 @@ class IssuerKeysTest {
         assertThat(counter.warnings(admission)).containsExactly("certificates.foreignKey");
         assertThat(counter.officer(new MakeIssuerKey()).publicKey()).isNotEqualTo(spare.publicKey());
         counter.refuses("NotFound", new ReportKeyStolen(2));
+    }
+
+    @Test
+    void aSpareKeyFromBeforeATheftIsNotOfferedWhenItsFileComesBack(@TempDir Path backup) throws IOException {
+        SpareKey stolen = counter.officer(new MakeIssuerKey());
+        Draft admission = counter.officer(new AdmitIssuerKey(stolen.publicKey(), 9, 9, ""));
+        String file = stolen.publicKey().toHex() + ".seed";
+        Files.move(keys.resolve(file), backup.resolve(file));
+        counter.officer(new ReportKeyStolen(1));
+
+        Files.move(backup.resolve(file), keys.resolve(file));
+
+        SpareKey next = counter.officer(new MakeIssuerKey());
+        assertThat(next.publicKey()).isNotEqualTo(stolen.publicKey());
+        assertThat(counter.officer(new MakeIssuerKey()).publicKey()).isEqualTo(next.publicKey());
+        counter.refuses("NoSpareKey", new AdmitIssuerKey(stolen.publicKey(), 9, 9, ""));
+        assertThat(counter.warnings(admission)).containsExactly("certificates.foreignKey");
     }
 
     @Test
