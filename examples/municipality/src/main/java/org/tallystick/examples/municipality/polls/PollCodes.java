@@ -33,6 +33,11 @@ final class PollCodes {
                 IntStream.rangeClosed(1, voters.size()).mapToObj(this::code).toList());
     }
 
+    /** The public credential of one letter. */
+    Bytes credential(int number) {
+        return Registrar.of(poll, List.of(code(number))).credentials().get(0);
+    }
+
     private String code(int number) {
         return Registrar.code(Sha256.hash(Bytes.utf8("letter " + number + " of " + secret)));
     }

@@ -23,6 +23,7 @@ import org.tallystick.application.Request;
 import org.tallystick.application.WriteRequest;
 import org.tallystick.contracts.poll.PollRecords.DeadlineOf;
 import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.contracts.poll.PollRecords.VoterOf;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.polls.PollOperations.AskToPrintParts;
@@ -207,6 +208,12 @@ final class PollPost {
     private List<PollLetter> handOut(int first, int last, Handouts before, WriteRequest request) {
         require(before.isPermitted(first, permitsOf(before.poll(), request)), "PrintNotApproved");
         PollCodes codes = store.codes(before.poll());
+        // A poll that was proposed again, on another server or without the volume of the seeds, has had two seeds.
+        require(
+                store.kit()
+                        .query(new VoterOf(before.poll(), codes.credential(first)))
+                        .isPresent(),
+                "NoPollCodes");
         CodeHandout handout = new CodeHandout(before.poll(), first, last, officerOf(request));
         request.file(
                 before.versions().isEmpty()

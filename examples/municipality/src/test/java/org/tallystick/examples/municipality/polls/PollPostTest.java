@@ -3,6 +3,8 @@ package org.tallystick.examples.municipality.polls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,10 +29,13 @@ import org.tallystick.examples.municipality.polls.PollOperations.ReprintPollLett
 import org.tallystick.examples.municipality.polls.PollOperations.ShowPollLetters;
 
 class PollPostTest {
+    @TempDir
+    Path folder;
+
     private BenchPolls desk;
 
     @BeforeEach
-    void openDesk(@TempDir Path folder) {
+    void openDesk() {
         desk = new BenchPolls(folder);
     }
 
@@ -143,6 +148,19 @@ class PollPostTest {
         String poll = desk.open(3);
         desk.ledger.bench().advanceTo(BenchPolls.CLOSES);
         desk.refuses("PollNotOpen", new ReprintPollLetter(poll, 1));
+    }
+
+    /** As when a poll was proposed again while the volume with its first seed was not mounted. */
+    @Test
+    void aServerWithAnotherSeedOfThePollPrintsNoLetter() throws IOException {
+        String poll = desk.open(3);
+        permit(new AskToPrintParts(poll, 1, 1));
+        Files.delete(folder.resolve(poll + ".seed"));
+        desk.seeds.make(poll);
+
+        desk.refuses("NoPollCodes", new PrintPollLetters(poll, 1));
+        assertThat(desk.officer(new ShowPollLetters(poll)).parts().get(0).prints())
+                .isEmpty();
     }
 
     @Test
