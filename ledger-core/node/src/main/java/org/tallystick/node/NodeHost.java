@@ -370,13 +370,13 @@ public final class NodeHost implements AutoCloseable {
      * Removes a tenant for good: its store, votes, attachments with their keys, and schema. The host keeps the chain id, and never
      * takes that ledger again. Backups, and the other members' copies, are not touched.
      *
-     * @throws LedgerException if its directory is absent or empty, as when its volume is not mounted
+     * @throws LedgerException if its directory, store or attachments are absent, as when its volume is not mounted
      */
     public void destroy(String name) {
         tenants.change(name, slot -> {
             boolean isRepeated = recordOf(name).stage() == Stage.DESTROYING;
             if (!isRepeated) {
-                tenants.files().requirePresent(recordHere(name));
+                tenants.files().requireWhole(recordHere(name));
             }
             record(slot, recordOf(name).in(Stage.DESTROYING));
         });

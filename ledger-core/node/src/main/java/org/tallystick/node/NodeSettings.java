@@ -70,7 +70,7 @@ public final class NodeSettings implements AutoCloseable {
     /** The name of a ledger that {@link #alone} founds. */
     public static final String DEVELOPMENT_NETWORK = "development";
 
-    static final String STORE_WITNESS = "store.witness";
+    static final String STORE_WITNESS = TenantFiles.STORE_WITNESS;
     private static final String DEVELOPER = "developer";
     private static final long MEGABYTE = 1 << 20;
 

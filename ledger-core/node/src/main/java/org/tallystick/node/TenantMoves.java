@@ -80,7 +80,7 @@ record TenantMoves(Tenants tenants, HostLink link) {
         if (slot.open().isEmpty()) {
             tenants.files().complete(tenant);
         }
-        tenants.files().requirePresent(tenant);
+        tenants.files().requireWhole(tenant);
         long bytes = TenantArchive.of(tenants.files().of(slot.name)).bytes();
         TenantRecord leaving;
         try (HostConnection other = connect(address)) {
@@ -95,7 +95,7 @@ record TenantMoves(Tenants tenants, HostLink link) {
     /** Goes on with a tenant that is leaving, until the receiver has it or has refused it. May be repeated. */
     void handOver(TenantSlot slot, TenantRecord leaving) throws IOException {
         tenants.settle(slot); // closes it
-        tenants.files().requirePresent(leaving);
+        tenants.files().requireWhole(leaving);
         String lossCode = leaving.holder().lossCode(leaving.chain(), leaving.generation());
         if (declaredLosses(slot.name).contains(lossCode)) {
             tenants.files().forgetVotes(leaving); // the receiver may have cast later ones

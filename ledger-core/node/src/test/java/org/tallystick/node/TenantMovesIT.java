@@ -169,6 +169,8 @@ class TenantMovesIT {
         found("away", one, them);
         one.host.suspend("away");
         Path mountPoint = one.directoryOf("away");
+        Files.move(mountPoint.resolve("store"), volume.resolve("store"));
+        assertThatThrownBy(() -> one.host.destroy("away")).hasMessageContaining("mount its volume");
         Files.move(mountPoint, volume.resolve("away"));
         assertThatThrownBy(() -> one.host.destroy("away")).hasMessageContaining("mount its volume");
         Files.createDirectory(mountPoint);

@@ -155,6 +155,35 @@ class TenantMovesTest {
         assertThat(directory.resolve("received/store/votes")).hasContent("cast");
     }
 
+    @Test
+    void noVotesCountAsForgottenWhileTheVolumeOfTheStoreIsAway() throws IOException {
+        HostRef gone = new HostRef("other", receiver("other"));
+        register.put(tenant().in(Stage.LEAVING, 3, gone));
+        Path own = moves.tenants().files().of(NAME);
+        SettingsFile.write(own, Map.of(Setting.DECLARE_LOSS.key(), gone.lossCode(Hash.ZERO, 3)));
+        Files.createFile(own.resolve("store.witness"));
+        Files.move(votes, directory.resolve("volume"));
+
+        assertThatThrownBy(this::handOver).hasMessageContaining("mount its volume");
+
+        assertThat(tenant().stage()).isEqualTo(Stage.LEAVING);
+    }
+
+    @Test
+    void aRootKeyDoesNotLeaveWithoutItsAttachments() throws IOException {
+        String address = receiver("other", ACCEPTED, Answer.of(Verdict.SEND, ""));
+        Path own = moves.tenants().files().of(NAME);
+        Files.writeString(own.resolve("vault"), "key");
+        Files.createDirectory(own.resolve("attachments"));
+
+        assertThatThrownBy(() -> move(address)).hasMessageContaining("mount its volume");
+        assertThat(asked).isEmpty();
+
+        Files.createFile(own.resolve("lost"));
+        move(address);
+        assertThat(tenant().stage()).isEqualTo(Stage.AWAY);
+    }
+
     /** Leaves an empty directory in the tenant's place, and returns where its files are now. */
     private Path unmount() throws IOException {
         Path mountPoint = moves.tenants().files().of(NAME);

@@ -26,10 +26,14 @@ public record TenantFiles(Path home) {
     /** In a tenant's directory, as in that of a single node: its store. */
     public static final String STORE = "store";
 
+    /** Says that it has had a store. */
+    public static final String STORE_WITNESS = "store.witness";
+
     /** The root key of its attachments. */
     public static final String VAULT = "vault";
 
     private static final String ATTACHMENTS = "attachments";
+    private static final String LOST = "lost";
     private static final String NOT_ALONE = "not-alone";
     private static final String RESTORING = "restoring";
     private static final String RESTORED = "restored";
@@ -174,9 +178,32 @@ public record TenantFiles(Path home) {
     public void requirePresent(TenantRecord tenant) throws IOException {
         Path directory = of(tenant.name());
         if (Files.notExists(draftOf(tenant)) && FileTrees.namesIn(directory).isEmpty()) {
-            throw new LedgerException(directory + " is absent or empty; mount its volume."
-                    + " If its files are gone for good, say so with an empty file named lost in that directory");
+            throw absence(directory, directory);
         }
+    }
+
+    /** As {@link #requirePresent}, and also for its store and its attachments, which may have volumes of their own. */
+    public void requireWhole(TenantRecord tenant) throws IOException {
+        requirePresent(tenant);
+        Path directory = of(tenant.name());
+        if (Files.exists(directory.resolve(LOST))) {
+            return;
+        }
+        Path store = directory.resolve(STORE);
+        if (Files.exists(directory.resolve(STORE_WITNESS))
+                && FileTrees.namesIn(store).isEmpty()) {
+            throw absence(store, directory);
+        }
+        Path attachments = directory.resolve(ATTACHMENTS);
+        if (Files.exists(directory.resolve(VAULT))
+                && FileTrees.namesIn(attachments).isEmpty()) {
+            throw absence(attachments, directory);
+        }
+    }
+
+    private static LedgerException absence(Path part, Path directory) {
+        return new LedgerException(part + " is absent or empty; mount its volume."
+                + " If its files are gone for good, say so with an empty file " + directory.resolve(LOST));
     }
 
     /** Removes all files of a closed tenant. */
@@ -199,6 +226,9 @@ public record TenantFiles(Path home) {
 
     /** Removing a link would leave the tenant's data behind it, and following it could remove what is not the tenant's. */
     private static void requireNoLinkedDirectory(Path path) throws IOException {
+        if (Files.isSymbolicLink(path) && !Files.exists(path)) {
+            throw new IOException(path + " is a link to nothing; mount its volume, or remove the link");
+        }
         if (!Files.isDirectory(path)) {
             return;
         }

@@ -56,6 +56,18 @@ class TenantFilesTest {
     }
 
     @Test
+    void aRootKeyOnAVolumeThatIsAwayDoesNotCountAsOverwritten() throws IOException {
+        Path vault = otherVolume.resolve("vault");
+        Files.createSymbolicLink(Files.createDirectory(files.of("delft")).resolve(TenantFiles.VAULT), vault);
+
+        assertThatIOException().isThrownBy(() -> files.remove(DELFT)).withMessageContaining("mount its volume");
+
+        Files.writeString(vault, "key");
+        files.remove(DELFT);
+        assertThat(vault).hasBinaryContent(new byte[3]);
+    }
+
+    @Test
     void aLinkedStoreHoldsUpTheRemovalUntilItIsGoneButTheRootKeyIsOverwrittenAtOnce() throws IOException {
         Path store = Files.createDirectories(files.of("delft").resolve(TenantFiles.STORE));
         Path link = Files.createSymbolicLink(store.resolve("db"), otherVolume);
