@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Hash;
@@ -48,10 +49,14 @@ public abstract class AbstractTransportContractTest {
 
     /** Waits until something holds; fails when it takes too long. */
     protected void await(String what, BooleanSupplier condition) {
+        await(what, Duration.ofSeconds(20), condition);
+    }
+
+    private static void await(String what, Duration limit, BooleanSupplier condition) {
         Awaitility.await(what)
                 .pollInterval(Duration.ofMillis(2))
                 .pollDelay(Duration.ZERO)
-                .atMost(Duration.ofSeconds(20))
+                .atMost(limit)
                 .until(condition::getAsBoolean);
     }
 
@@ -168,6 +173,7 @@ public abstract class AbstractTransportContractTest {
     }
 
     @Test
+    @Timeout(180) // 33 MiB through TLS take long without the optimising compiler, and on a busy machine
     void anEmptyMessageAndOneOfTheLargestSizeArriveWhole() {
         List<TestNode> node2 = mesh(2);
         for (MessageKind kind : List.of(MessageKind.STATUS, MessageKind.CONSENSUS)) {
@@ -177,7 +183,10 @@ public abstract class AbstractTransportContractTest {
             }
             node2.get(0).network().send(node2.get(1).id(), kind, new byte[0]);
             node2.get(0).network().send(node2.get(1).id(), kind, large);
-            await("both of " + kind, () -> received(node2.get(1), kind).size() == 2);
+            await(
+                    "both of " + kind,
+                    Duration.ofMinutes(2),
+                    () -> received(node2.get(1), kind).size() == 2);
             assertThat(received(node2.get(1), kind).get(0)).isEmpty();
             assertThat(Arrays.equals(received(node2.get(1), kind).get(1), large))
                     .isTrue();
