@@ -106,7 +106,7 @@ final class BookEntries implements Courier.Source {
         EntryKind kind = plan.netting() ? EntryKind.NETTING : EntryKind.SETTLEMENT;
         return new Subject(
                 isPayment ? EntryKind.PAYMENT : kind,
-                books.references().ofSettlement(posting.settlement()),
+                books.references().ofSettlement(books.getSettlement(posting.settlement())),
                 plan.otherThan(books.party()));
     }
 
@@ -148,14 +148,14 @@ final class BookEntries implements Courier.Source {
             TradeSide side = TradeSide.of(books.party(), row.client());
             lines.close(posting.year(), side, BookReferences.of(id), row.centsFor(books.party()));
         }
-        String reference = books.references().ofSettlement(posting.settlement());
+        String reference = books.references().ofSettlement(books.getSettlement(posting.settlement()));
         return lines.add(posting.year(), AccountPurpose.SETTLEMENTS, reference, posting.cents());
     }
 
     private JournalLines ofPayment(BookPosting posting) {
         JournalLines lines = new JournalLines().add(posting.year(), AccountPurpose.BANK, "", posting.cents());
         if (posting.invoice().isEmpty()) {
-            String reference = books.references().ofSettlement(posting.settlement());
+            String reference = books.references().ofSettlement(books.getSettlement(posting.settlement()));
             return lines.add(posting.year(), AccountPurpose.SETTLEMENTS, reference, -posting.cents());
         }
         Due due = due(posting.invoice().get());

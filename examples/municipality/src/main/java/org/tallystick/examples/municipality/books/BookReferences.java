@@ -5,10 +5,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.tallystick.contracts.agreement.InvoiceRecords.SettlementPlan;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.examples.municipality.books.OwnBooks.Settled;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
@@ -22,26 +25,39 @@ record BookReferences(Hash chainId, Party own) {
     private static final Pattern INVOICE = Pattern.compile("(?:([^:]{1,84}):)?" + NUMBER);
     private static final Pattern FILE = Pattern.compile("(?i)\\bTF([0-9A-F]{24})\\b");
     private static final int FILE_DIGITS = 24;
+    private static final int DEBT_DIGITS = 8;
 
     /** The year and the number on an invoice. Several suppliers can use the same. */
     record PrintedNumber(int year, int number) {}
 
-    /** A settlement, and the attempt to pay it; 0 if none is named. */
-    record TransferNumber(long settlement, int attempt) {}
+    /**
+     * A settlement as a text names it.
+     *
+     * @param reference in upper case, without the attempt
+     * @param attempt to pay it; 0 if none is named
+     */
+    record TransferNumber(String reference, long settlement, int attempt) {}
 
     /** Such as {@code delft:2027-00012}. */
     static String of(InvoiceId id) {
         return id.supplier().name() + ":" + id.printed();
     }
 
-    /** Such as {@code TS4F09A1-12}. */
-    String ofSettlement(long number) {
-        return prefix() + "-" + number;
+    /**
+     * Such as {@code TS4F09A17C2E55D0-12}; the same for both parties and all attempts. It depends on the debt, so a settlement that
+     * takes the number of one lost in a recovery is not taken for that.
+     */
+    String ofSettlement(Settled settled) {
+        SettlementPlan plan = settled.plan();
+        String invoices = plan.invoices().stream().map(BookReferences::of).collect(Collectors.joining(" "));
+        Hash debt = new BookReferences(chainId, plan.payer())
+                .hash("settlement", plan.payee().name(), plan.amount().units(), invoices);
+        return prefix() + debt.toHex().substring(0, DEBT_DIGITS).toUpperCase(Locale.ROOT) + "-" + settled.number();
     }
 
     /** The EndToEndId: a bank takes each only once. */
-    String ofTransfer(long number, int attempt) {
-        return ofSettlement(number) + "-" + attempt;
+    String ofTransfer(Settled settled) {
+        return ofSettlement(settled) + "-" + settled.row().attempt();
     }
 
     static String ofFile(Hash order) {
@@ -85,11 +101,14 @@ record BookReferences(Hash chainId, Party own) {
     }
 
     List<TransferNumber> transfersIn(String text) {
-        return Pattern.compile("(?i)\\b" + prefix() + "-(\\d{1,15})(?:-(\\d{1,3}))?\\b")
+        return Pattern.compile(
+                        "(?i)\\b(" + prefix() + "\\p{XDigit}{" + DEBT_DIGITS + "}-(\\d{1,15}))(?:-(\\d{1,3}))?\\b")
                 .matcher(text)
                 .results()
                 .map(found -> new TransferNumber(
-                        Long.parseLong(found.group(1)), found.group(2) == null ? 0 : Integer.parseInt(found.group(2))))
+                        found.group(1).toUpperCase(Locale.ROOT),
+                        Long.parseLong(found.group(2)),
+                        found.group(3) == null ? 0 : Integer.parseInt(found.group(3))))
                 .distinct()
                 .toList();
     }

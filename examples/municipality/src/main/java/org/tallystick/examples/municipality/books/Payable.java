@@ -3,6 +3,7 @@ package org.tallystick.examples.municipality.books;
 import java.util.Optional;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.TermsRecords.TermsState;
+import org.tallystick.examples.municipality.books.BookReferences.TransferNumber;
 import org.tallystick.examples.municipality.books.OwnBooks.Due;
 import org.tallystick.examples.municipality.books.OwnBooks.Settled;
 import org.tallystick.model.Amount;
@@ -24,21 +25,22 @@ record Payable(String reference, boolean namesSettlement, Due due, Optional<Sett
 
     static Payable of(OwnBooks books, Settled settled) {
         Due first = books.due(settled.plan().invoices().get(0)).orElseThrow();
-        return new Payable(books.references().ofSettlement(settled.number()), true, first, Optional.of(settled));
+        return new Payable(books.references().ofSettlement(settled), true, first, Optional.of(settled));
     }
 
-    /** A proposal cannot be paid. */
-    static Optional<Payable> ofSettlement(OwnBooks books, long number) {
-        return books.settlement(number)
+    /** A proposal cannot be paid. The number alone is not enough, since a recovery can give it twice. */
+    static Optional<Payable> ofSettlement(OwnBooks books, TransferNumber named) {
+        return books.settlement(named.settlement())
                 .filter(settled -> settled.row().state() == TermsState.SIGNED)
-                .map(settled -> of(books, settled));
+                .map(settled -> of(books, settled))
+                .filter(payable -> payable.reference().equals(named.reference()));
     }
 
     /** By the reference of an entry. */
     static Optional<Payable> named(OwnBooks books, String reference) {
         return books.references().transfersIn(reference).stream()
                 .findFirst()
-                .flatMap(named -> ofSettlement(books, named.settlement()))
+                .flatMap(named -> ofSettlement(books, named))
                 .or(() -> books.references()
                         .invoice(reference)
                         .flatMap(books::due)

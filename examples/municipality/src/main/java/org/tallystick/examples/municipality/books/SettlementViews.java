@@ -86,7 +86,7 @@ record SettlementViews(OwnBooks books) {
     private SettlementView viewOf(Settled settled) {
         return new SettlementView(
                 settled.number(),
-                books.references().ofSettlement(settled.number()),
+                books.references().ofSettlement(settled),
                 settled.plan().netting(),
                 books.directory().nameOf(settled.plan().otherThan(books.party())),
                 centsOf(settled.plan()),

@@ -115,9 +115,9 @@ final class StatementIntake {
 
     private Match ofSettlement(BankTransfer transfer, List<TransferNumber> named) {
         TransferNumber first = named.get(0);
-        String reference = books.references().ofSettlement(first.settlement());
-        Optional<Payable> payable = Payable.ofSettlement(books, first.settlement());
-        if (named.stream().anyMatch(other -> other.settlement() != first.settlement())) {
+        String reference = first.reference();
+        Optional<Payable> payable = Payable.ofSettlement(books, first);
+        if (named.stream().anyMatch(other -> !other.reference().equals(reference))) {
             return new Match(reference, ReportOutcome.AMBIGUOUS);
         } else if (payable.isEmpty()) {
             return new Match(reference, ReportOutcome.UNKNOWN_NUMBER);

@@ -117,10 +117,10 @@ record TransferFiles(OwnBooks books) {
         Particulars payee = books.directory().get(plan.payee(), plan.profile());
         String numbers = plan.invoices().stream().map(InvoiceId::printed).collect(Collectors.joining(" "));
         return new Credit(
-                books.references().ofTransfer(settled.number(), settled.row().attempt()),
+                books.references().ofTransfer(settled),
                 payee.name(),
                 new Iban(payee.iban()),
                 plan.amount().units(),
-                books.references().ofSettlement(settled.number()) + " " + (plan.netting() ? "verrekening" : numbers));
+                books.references().ofSettlement(settled) + " " + (plan.netting() ? "verrekening" : numbers));
     }
 }

@@ -137,8 +137,7 @@ final class TransferOrders {
         for (UndoPayment call : order.calls(UndoPayment.class)) {
             Optional<Payable> payable = books.due(call.invoice()).map(due -> Payable.of(books, due));
             Optional<Settled> settled = payable.flatMap(Payable::settled);
-            String reference = settled.map(found -> books.references().ofSettlement(found.number()))
-                    .orElse(BookReferences.of(call.invoice()));
+            String reference = settled.map(books.references()::ofSettlement).orElse(BookReferences.of(call.invoice()));
             notes.add(Note.warning(
                     "books.undo", "reference", reference, "cents", call.amount().units()));
             settled.filter(found -> found.plan().payer().equals(books.party()))

@@ -2,14 +2,20 @@ package org.tallystick.examples.municipality.books;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
+import org.tallystick.contracts.agreement.InvoiceRecords.SettlementPlan;
+import org.tallystick.contracts.agreement.InvoiceRecords.SettlementRow;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.TermsRecords.TermsState;
 import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.books.BookReferences.PrintedNumber;
 import org.tallystick.examples.municipality.books.BookReferences.TransferNumber;
+import org.tallystick.examples.municipality.books.OwnBooks.Settled;
+import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
@@ -35,8 +41,14 @@ class BookReferencesTest {
         assertThat(references.invoice(BookReferences.of(outside))).contains(outside);
         assertThat(references.invoice("2027-00012")).contains(new InvoiceId(DELFT, 2027, 12));
         assertThat(references.invoice("a/b/c:2027-00012")).isEmpty();
-        String text = "EREF/" + references.ofTransfer(12, 3).toLowerCase(Locale.ROOT) + "/x";
-        assertThat(references.transfersIn(text)).containsExactly(new TransferNumber(12, 3));
+        SettlementPlan plan = new SettlementPlan(DELFT, outside.supplier(), List.of(outside), Amount.of(100), 1, false);
+        Settled settled = new Settled(
+                12,
+                new SettlementRow(
+                        plan, DELFT, TermsState.SIGNED, Hash.ZERO, 3, Instant.EPOCH, Amount.of(0), Amount.of(0)));
+        String text = "EREF/" + references.ofTransfer(settled).toLowerCase(Locale.ROOT) + "/x";
+        assertThat(references.transfersIn(text))
+                .containsExactly(new TransferNumber(references.ofSettlement(settled), 12, 3));
         assertThat(new BookReferences(Hash.ZERO, DELFT).transfersIn(text)).isEmpty();
     }
 

@@ -78,6 +78,23 @@ class ReportIntakeTest extends BooksOnBench {
         assertThat(take(new Paid("b", referenceOf(town), -10 * HOUR, DAY, ""))).containsExactly("NOTED");
     }
 
+    /** A second region with the same genesis stands for the blocks that a recovery has dropped. */
+    @Test
+    void thePaymentOfALostSettlementDoesNotPayTheOneThatTakesItsNumber() {
+        BooksOnBench lost = new BooksOnBench() {};
+        lost.found(Map.of());
+        assertThat(booksOf(lost.town).references()).isEqualTo(booksOf(town).references());
+        lost.purchase(4);
+        lost.town.carryOut(payAll());
+        byte[] statement = MadeUpBank.answer(fetch(lost.town, 1));
+        town.carryOut(payAll());
+
+        assertThat(upload(town, statement)).containsExactly(ReportOutcome.UNKNOWN_NUMBER);
+        assertThat(take(new Paid("a", referenceOf(lost.town), -4 * HOUR, DAY, "")))
+                .containsExactly("UNKNOWN_NUMBER");
+        assertThat(upload(town, MadeUpBank.answer(fetch(town, 1)))).containsExactly(ReportOutcome.NOTED);
+    }
+
     @Test
     void whatDoesNotFitWaitsForAPersonWithoutFreeText() {
         take(new Garbled("r-7"), new Refused("b", BOUGHT), new Booked("c", "Mevrouw Jansen, Dorpsstraat 1"));
