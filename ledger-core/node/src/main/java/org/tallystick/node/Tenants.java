@@ -137,12 +137,16 @@ final class Tenants {
         }
         slot.close();
         if (tenant.stage() == Stage.MOVED) {
+            files.requireRemovable(tenant);
             files.remove(tenant);
             register.put(tenant.in(Stage.AWAY));
+            files.forgetRemoval(tenant);
         } else if (tenant.stage() == Stage.DESTROYING) {
+            files.requireRemovable(tenant);
             files.remove(tenant);
             resources.dropSchema(tenant.name(), tenant.chain());
             register.put(tenant.in(Stage.DESTROYED));
+            files.forgetRemoval(tenant);
         } else {
             files.complete(tenant);
         }

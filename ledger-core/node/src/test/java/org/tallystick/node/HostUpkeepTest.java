@@ -2,6 +2,7 @@ package org.tallystick.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.tallystick.node.TestHost.patiently;
 
 import java.io.IOException;
@@ -177,6 +178,21 @@ class HostUpkeepTest {
             assertThat(slot.problem()).contains("a faulty service");
             assertThat(slot.health()).isEmpty();
         });
+    }
+
+    @Test
+    void aDestructionWaitsForTheVolumeOfTheStore() throws IOException {
+        TenantRecord tenant = record("gone", Stage.DESTROYING);
+        Files.createFile(us.directoryOf("gone").resolve("store.witness"));
+        Path store = Files.createDirectory(us.directoryOf("gone").resolve("store"));
+
+        assertThatThrownBy(() -> tenants.change("gone", tenants::settle)).hasMessageContaining("mount its volume");
+        assertThat(register.named("gone")).contains(tenant);
+
+        Files.writeString(store.resolve("votes"), "cast");
+        tenants.change("gone", tenants::settle);
+        assertThat(register.named("gone")).isEmpty();
+        assertThat(us.directoryOf("gone")).doesNotExist();
     }
 
     @Test

@@ -210,6 +210,8 @@ class NodeHostTest {
     void aDestroyedLedgerIsNeverFoundedAgainAlsoAfterAKillInTheMiddle() throws IOException {
         us.foundAlone("goes", template);
         Path vault = Files.writeString(us.directoryOf("goes").resolve("vault"), "root key");
+        Files.writeString(
+                Files.createDirectories(vault.resolveSibling("attachments")).resolve("one"), "sealed");
         Path sameBlocks = Files.createLink(directory.resolve("what the disk keeps"), vault);
         us.killedWith("goes", record -> record.in(Stage.DESTROYING));
 

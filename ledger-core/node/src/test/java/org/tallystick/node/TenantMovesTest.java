@@ -184,6 +184,36 @@ class TenantMovesTest {
         assertThat(tenant().stage()).isEqualTo(Stage.AWAY);
     }
 
+    @Test
+    void aTenantThatHasMovedIsNotAwayWhileItsVolumeIs() throws IOException {
+        register.put(tenant().in(Stage.MOVED, 3, new HostRef("other", receiver("other"))));
+        Path volume = unmount();
+
+        assertThatThrownBy(this::settle).hasMessageContaining("mount its volume");
+        assertThat(tenant().stage()).isEqualTo(Stage.MOVED);
+
+        Files.move(volume, moves.tenants().files().of(NAME), StandardCopyOption.REPLACE_EXISTING);
+        settle();
+        assertThat(tenant().stage()).isEqualTo(Stage.AWAY);
+        assertThat(votes).doesNotExist();
+        assertThat(directory.resolve("drafts")).isEmptyDirectory();
+    }
+
+    @Test
+    void aRemovalThatWasKilledBeforeItsRecordEndsAtTheNextStart() throws IOException {
+        register.put(tenant().in(Stage.MOVED, 3, new HostRef("other", receiver("other"))));
+        moves.tenants().files().remove(tenant());
+
+        moves.tenants().files().prepare(register);
+        settle();
+
+        assertThat(tenant().stage()).isEqualTo(Stage.AWAY);
+    }
+
+    private void settle() throws IOException {
+        moves.tenants().settle(moves.tenants().slot(NAME));
+    }
+
     /** Leaves an empty directory in the tenant's place, and returns where its files are now. */
     private Path unmount() throws IOException {
         Path mountPoint = moves.tenants().files().of(NAME);

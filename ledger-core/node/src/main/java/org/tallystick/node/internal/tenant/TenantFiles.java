@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerStores;
 import org.tallystick.model.Genesis;
@@ -60,6 +61,11 @@ public record TenantFiles(Path home) {
         return drafts().resolve(tenant.name() + "." + tenant.chain().toHex());
     }
 
+    /** An empty file that tells a removed directory from one whose volume is not mounted. */
+    private Path removalNoteOf(TenantRecord tenant) {
+        return drafts().resolve(tenant.chain().toHex() + "." + tenant.generation() + ".removed");
+    }
+
     /** Makes the host's directories, and removes the drafts that a kill has left without a record. */
     public void prepare(TenantRegister register) throws IOException {
         FileTrees.makeDirectory(tenants());
@@ -67,7 +73,9 @@ public record TenantFiles(Path home) {
         if (!register.problems().isEmpty()) {
             return; // a draft may belong to a record that cannot be read
         }
-        Set<Path> recorded = register.tenants().stream().map(this::draftOf).collect(Collectors.toSet());
+        Set<Path> recorded = register.tenants().stream()
+                .flatMap(tenant -> Stream.of(draftOf(tenant), removalNoteOf(tenant)))
+                .collect(Collectors.toSet());
         for (String name : FileTrees.namesIn(drafts())) {
             if (!recorded.contains(drafts().resolve(name))) {
                 shred(drafts().resolve(name));
@@ -206,22 +214,58 @@ public record TenantFiles(Path home) {
                 + " If its files are gone for good, say so with an empty file " + directory.resolve(LOST));
     }
 
-    /** Removes all files of a closed tenant. */
-    public void remove(TenantRecord tenant) throws IOException {
-        discardDraft(tenant);
-        shred(of(tenant.name()));
+    /** As {@link #requireWhole}, unless it is {@link #remove} that has taken the files. */
+    public void requireRemovable(TenantRecord tenant) throws IOException {
+        if (Files.notExists(removalNoteOf(tenant))) {
+            requireWhole(tenant);
+        }
     }
 
-    /** The root key is overwritten first, so that what the disk keeps of removed attachments cannot be read. */
+    /** Removes all files of a closed tenant, in such an order that {@link #requireRemovable} passes after a kill at any step. */
+    public void remove(TenantRecord tenant) throws IOException {
+        Path directory = of(tenant.name());
+        overwriteRootKey(directory);
+        requireNoLinkedDirectory(directory);
+        deleteInSubdirectories(directory.resolve(STORE)); // while its witness still shows an absent volume
+        FileTrees.delete(directory.resolve(STORE_WITNESS));
+        FileTrees.delete(directory.resolve(VAULT));
+        deleteInSubdirectories(directory);
+        FileTrees.makeDirectory(drafts());
+        FileTrees.write(removalNoteOf(tenant), ""); // only now, when a full disk has room again
+        discardDraft(tenant);
+        FileTrees.delete(directory);
+    }
+
+    /** Ends a removal that the tenant's record has. */
+    public void forgetRemoval(TenantRecord tenant) throws IOException {
+        FileTrees.delete(removalNoteOf(tenant));
+    }
+
+    private static void deleteInSubdirectories(Path directory) throws IOException {
+        for (String name : FileTrees.namesIn(directory)) {
+            Path part = directory.resolve(name);
+            if (Files.isDirectory(part)) {
+                for (String inner : FileTrees.namesIn(part)) {
+                    FileTrees.delete(part.resolve(inner));
+                }
+            }
+        }
+    }
+
     private static void shred(Path directory) throws IOException {
+        overwriteRootKey(directory);
+        requireNoLinkedDirectory(directory);
+        FileTrees.delete(directory);
+    }
+
+    /** This comes first, so that what the disk keeps of removed attachments cannot be read. */
+    private static void overwriteRootKey(Path directory) throws IOException {
         Path vault = directory.resolve(VAULT);
         if (Files.isRegularFile(vault)) {
             try (RandomAccessFile file = new RandomAccessFile(vault.toFile(), "rwd")) { // "d": each write is durable
                 file.write(new byte[Math.toIntExact(file.length())]);
             }
         }
-        requireNoLinkedDirectory(directory);
-        FileTrees.delete(directory);
     }
 
     /** Removing a link would leave the tenant's data behind it, and following it could remove what is not the tenant's. */
