@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.tallystick.certificates.CertificateHolder.Challenge;
 import org.tallystick.certificates.CertificateVerdict.Shown;
 import org.tallystick.certificates.CertificateVerdict.Status;
@@ -25,7 +26,9 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.proof.Checkpoint;
+import org.tallystick.proof.EpochTransition;
 import org.tallystick.proof.LightClient;
+import org.tallystick.proof.Proof;
 import org.tallystick.proof.VerificationResult;
 
 /**
@@ -46,9 +49,10 @@ public final class CertificateKnowledge {
      * What proven knowledge rests on.
      *
      * @param given the latest checkpoint that the checker's owner has trusted
-     * @param reached the checkpoint that the file leads to
+     * @param proof with the steps from that checkpoint on, also those that only earlier files had
+     * @param reached the checkpoint that the proof leads to
      */
-    private record Basis(Checkpoint given, Bytes file, Checkpoint reached) {}
+    private record Basis(Checkpoint given, Proof proof, Checkpoint reached) {}
 
     private CertificateKnowledge(Hash chainId, long height, Instant asOf, Catalogue catalogue, Optional<Basis> basis) {
         this.basis = basis;
@@ -65,11 +69,11 @@ public final class CertificateKnowledge {
      * @throws MalformedException when the file proves nothing, or not all of the catalogue; the message says why
      */
     public static CertificateKnowledge verify(LightClient client, Bytes file) throws MalformedException {
-        return verify(client, file, client.trusted());
+        return verify(client, file, client.trusted(), List.of());
     }
 
-    private static CertificateKnowledge verify(LightClient client, Bytes file, Checkpoint given)
-            throws MalformedException {
+    private static CertificateKnowledge verify(
+            LightClient client, Bytes file, Checkpoint given, List<EpochTransition> earlier) throws MalformedException {
         VerificationResult result = client.verify(file);
         if (result instanceof VerificationResult.Rejected rejected) {
             throw new MalformedException(
@@ -85,10 +89,18 @@ public final class CertificateKnowledge {
                     block.height(),
                     asOf,
                     catalogue,
-                    Optional.of(new Basis(given, file, proof.checkpoint())));
+                    Optional.of(new Basis(given, withSteps(earlier, proof.proof()), proof.checkpoint())));
         } catch (ContractRevert | LedgerException e) {
             throw new MalformedException("the proof does not have all kinds, keys and lists of certificates", e);
         }
+    }
+
+    /** Puts earlier steps before those of a proof. Beyond what a proof can have, the oldest are dropped. */
+    private static Proof withSteps(List<EpochTransition> earlier, Proof proof) {
+        List<EpochTransition> all =
+                Stream.concat(earlier.stream(), proof.steps().stream()).toList();
+        List<EpochTransition> steps = all.subList(Math.max(0, all.size() - Proof.MAX_STEPS), all.size());
+        return new Proof(steps, proof.attested(), proof.certificate(), proof.ancestor(), proof.claims());
     }
 
     /** Knowledge without a proof, for a host that has asked its own node. */
@@ -130,13 +142,12 @@ public final class CertificateKnowledge {
         Checkpoint given =
                 basis.map(Basis::given).filter(own -> !isLater(trusted, own)).orElse(trusted);
         boolean isWithdrawn = basis.filter(own -> isLater(trusted, own.given()))
-                .filter(own -> client.verify(own.file()) instanceof VerificationResult.Rejected)
+                .filter(own -> client.verify(own.proof()) instanceof VerificationResult.Rejected)
                 .isPresent();
-        LightClient latest = basis.map(Basis::reached)
-                .filter(own -> !isWithdrawn && isLater(own, trusted))
-                .map(client::movedTo)
-                .orElse(client);
-        CertificateKnowledge offered = verify(latest, file, given);
+        Optional<Basis> ahead = basis.filter(own -> !isWithdrawn && isLater(own.reached(), trusted));
+        LightClient latest = ahead.map(Basis::reached).map(client::movedTo).orElse(client);
+        List<EpochTransition> earlier = ahead.map(own -> own.proof().steps()).orElse(List.of());
+        CertificateKnowledge offered = verify(latest, file, given, earlier);
         boolean replaces = offered.height > height || (isWithdrawn && offered.height >= trusted.height());
         return replaces ? offered : this;
     }

@@ -35,6 +35,7 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.proof.LightClient;
+import org.tallystick.proof.Proof;
 import org.tallystick.proof.VerificationResult;
 import org.tallystick.testkit.node.NoTransport;
 import org.tallystick.testkit.store.InMemoryStorage;
@@ -113,6 +114,24 @@ class CertificateLedgerIT {
         assertThat(cured.height()).isEqualTo(known.height());
         assertThatExceptionOfType(MalformedException.class).isThrownBy(() -> cured.updatedBy(client, forged));
         assertThat(known.updatedBy(told, honest)).isSameAs(known);
+    }
+
+    @Test
+    void aCheckpointOfAnEarlierEpochWithdrawsNoUpdateThatLacksThatEpoch() throws Exception {
+        Bytes first = decideAndProve(Delft.START, CheckCases.founding());
+        decideAndProve(Delft.day(1), new SetDelay(1));
+        Bytes second = decideAndProve(Delft.day(2), new Refresh());
+        Proof third = Proof.read(decideAndProve(Delft.day(3), new Refresh()));
+        Bytes withoutSteps =
+                new Proof(List.of(), third.attested(), third.certificate(), third.ancestor(), third.claims()).toBytes();
+        LightClient client = LightClient.of(genesis, new BftEngine()::finalityVerifier);
+        CertificateKnowledge known = CertificateKnowledge.verify(client, second).updatedBy(client, withoutSteps);
+        assertThat(known.height()).isEqualTo(third.subject().height());
+
+        LightClient told = client.movedTo(((VerificationResult.Verified) client.verify(first)).checkpoint());
+
+        assertThat(known.updatedBy(told, second)).isSameAs(known);
+        assertThatExceptionOfType(MalformedException.class).isThrownBy(() -> known.updatedBy(told, first));
     }
 
     private Bytes decideAndProve(Instant now, Call<?>... calls) {
