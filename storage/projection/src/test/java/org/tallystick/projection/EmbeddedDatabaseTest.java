@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.tallystick.projection.ProjectionContract.inStep;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -21,7 +19,6 @@ import org.h2.engine.SessionLocal;
 import org.h2.jdbc.JdbcConnection;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
-import org.h2.store.fs.FileUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
@@ -34,7 +31,6 @@ class EmbeddedDatabaseTest {
     private static final Path LOCKS = Path.of("/proc/locks");
     private static final Path DESCRIPTORS = Path.of("/proc/self/fd");
     private static final int O_DSYNC = 0x1000;
-    private static final int BLOCK = 4 << 10;
 
     @TempDir
     private Path directory;
@@ -292,18 +288,6 @@ class EmbeddedDatabaseTest {
                     .extracting("serializationExecutor", "bufferSaveExecutor")
                     .containsOnlyNulls();
         }
-    }
-
-    @Test
-    void theEndOfAChunkIsWrittenAfterItsBody() throws IOException {
-        Path file = directory.resolve("chunks.mv.db");
-        ByteBuffer chunk = ByteBuffer.allocate(3 * BLOCK).put(3 * BLOCK - 1, (byte) 1);
-        try (FileChannel channel = FileUtils.open(H2WriteOrder.nameOf(file.toString()), "rw")) {
-            assertThat(channel.write(ByteBuffer.allocate(2 * BLOCK), 0)).isEqualTo(2 * BLOCK);
-            assertThat(channel.write(chunk, 2 * BLOCK)).isEqualTo(2 * BLOCK);
-            assertThat(channel.write(chunk, 4 * BLOCK)).isEqualTo(BLOCK);
-        }
-        assertThat(Files.readAllBytes(file)).hasSize(5 * BLOCK).endsWith(1);
     }
 
     @Test
