@@ -25,24 +25,40 @@ final class Acknowledgers {
         this.tables = tables;
     }
 
-    /** Notes the organisation of the client's clerk, who is the sender; nothing on a ledger without members. */
+    /**
+     * Notes the organisation of the client's clerk, who is the sender, and the client's own if that is another. Notes nothing on a
+     * ledger without members.
+     */
     void note(CallContext context, Hash work, Party client) throws ContractRevert {
+        if (context.organisation().isEmpty()) {
+            return;
+        }
         RequireRole role =
                 new RequireRole(context.sender(), Agreement.CLERK, client.host(), Amount.ZERO, context.timestamp());
         AccountId member = context.query(new SponsorOf(role)).orElse(context.sender());
-        Optional<String> name = context.membership(member).organisation();
-        if (name.isPresent()) {
-            long number = members(context).organisations().stream()
-                    .filter(organisation -> organisation.name().equals(name.get()))
-                    .findFirst()
-                    .orElseThrow()
-                    .number();
-            tables.add(context, AgreementHashes.acknowledger(work), number + 1);
+        Optional<String> ofClerk = context.membership(member).organisation();
+        if (ofClerk.isPresent()) {
+            noteIfMember(context, AgreementHashes.acknowledger(work), ofClerk.get());
+        }
+        if (!ofClerk.equals(Optional.of(client.host()))) {
+            noteIfMember(context, AgreementHashes.representedClient(work), client.host());
         }
     }
 
+    private void noteIfMember(CallContext context, Hash counter, String name) throws ContractRevert {
+        members(context).organisations().stream()
+                .filter(organisation -> organisation.name().equals(name))
+                .findFirst()
+                .ifPresent(organisation -> tables.add(context, counter, organisation.number() + 1));
+    }
+
     boolean canObject(StateReader state, Hash work) throws ContractRevert {
-        long noted = tables.count(state, AgreementHashes.acknowledger(work));
+        return isStillMember(state, AgreementHashes.acknowledger(work))
+                && isStillMember(state, AgreementHashes.representedClient(work));
+    }
+
+    private boolean isStillMember(StateReader state, Hash counter) throws ContractRevert {
+        long noted = tables.count(state, counter);
         return noted == 0 || members(state).organisations().stream().anyMatch(member -> member.number() + 1 == noted);
     }
 

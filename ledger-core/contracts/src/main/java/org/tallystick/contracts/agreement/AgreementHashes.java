@@ -123,6 +123,11 @@ final class AgreementHashes {
         return finish(begin("acknowledger").hash(work));
     }
 
+    /** Holds the number of a statement's client, plus one, if a clerk from outside that member has acknowledged it. */
+    static Hash representedClient(Hash work) {
+        return finish(begin("represented").hash(work));
+    }
+
     /** Counts the invoices and credit notes of a supplier in a year. */
     static Hash series(Party supplier, int year) {
         return finish(begin("series").text(supplier.name()).i32(year));

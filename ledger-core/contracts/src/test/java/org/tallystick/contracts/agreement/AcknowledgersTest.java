@@ -1,0 +1,86 @@
+package org.tallystick.contracts.agreement;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.access.AccessContract.GrantToGuest;
+import org.tallystick.contract.access.AccessContract.Holder;
+import org.tallystick.contract.access.AccessContract.Terms;
+import org.tallystick.contract.members.MembersContract.RemoveOrganisation;
+import org.tallystick.contracts.agreement.WorkRecords.AcknowledgeWork;
+import org.tallystick.contracts.agreement.WorkRecords.AnnounceSilence;
+import org.tallystick.contracts.agreement.WorkRecords.BeyondSilence;
+import org.tallystick.contracts.agreement.WorkRecords.WorkState;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+
+/** Whose removal ends silence, when the clerk of the client Delft is not simply an account of Delft. */
+class AcknowledgersTest extends WorkBench {
+    private final AccountId service = bench.account("shared service");
+    private final GrantToGuest asGuest =
+            new GrantToGuest(new Holder(Agreement.CLERK, service, "delft"), Terms.UNLIMITED);
+    private Hash work;
+
+    @BeforeEach
+    void approveWork() throws ContractRevert {
+        work = approved(hours("Anna"));
+        bench.admit(supplier.clerk, "gouda");
+        bench.admit(client.clerk, "delft");
+        bench.admit(service, "leiden");
+    }
+
+    private void acknowledgeAndRemove(AccountId clerk, String organisation) throws ContractRevert {
+        bench.call(clerk, new AcknowledgeWork(List.of(work)));
+        bench.decide(new RemoveOrganisation(organisation));
+    }
+
+    private void assertSilenceEnded() {
+        assertReverts(new BeyondSilence(), () -> supplier.send(new AnnounceSilence(List.of(work))));
+    }
+
+    private void assertSilenceGoesOn() throws ContractRevert {
+        supplier.send(new AnnounceSilence(List.of(work)));
+        assertThat(work(work).state()).isEqualTo(WorkState.NOTICED);
+    }
+
+    @Test
+    void aRemovedClientIsNotBoundThroughAClerkOfAnotherMember() throws ContractRevert {
+        acknowledgeAndRemove(bench.grant(service, Agreement.CLERK, "delft"), "delft");
+
+        assertSilenceEnded();
+    }
+
+    @Test
+    void aRemovedClientIsNotBoundThroughAGuestOfTheGovernors() throws ContractRevert {
+        bench.decide(asGuest);
+        acknowledgeAndRemove(service, "delft");
+
+        assertSilenceEnded();
+    }
+
+    @Test
+    void silenceEndsAlsoWithTheMemberThatActsForTheClient() throws ContractRevert {
+        acknowledgeAndRemove(bench.grant(service, Agreement.CLERK, "delft"), "leiden");
+
+        assertSilenceEnded();
+    }
+
+    @Test
+    void aGuestCountsForItsSponsorAndNotForTheMemberThatHasAdmittedIt() throws ContractRevert {
+        bench.call(bench.grant(client.clerk, AccessContract.ROOT, "delft"), asGuest);
+        acknowledgeAndRemove(service, "leiden");
+
+        assertSilenceGoesOn();
+    }
+
+    @Test
+    void theRemovalOfAnotherMemberEndsNothing() throws ContractRevert {
+        acknowledgeAndRemove(client.clerk, "leiden");
+
+        assertSilenceGoesOn();
+    }
+}
