@@ -1,6 +1,7 @@
 package org.tallystick.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import jakarta.transaction.Status;
@@ -8,6 +9,7 @@ import jakarta.transaction.UserTransaction;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,11 +21,13 @@ import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.orm.jpa.JpaTransactionManager;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.jta.JtaTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.tallystick.model.Hash;
@@ -148,6 +152,26 @@ class JdbcListenerPositionsTest {
 
         assertThat(TransactionManagers.of(pool, beans).get()).isSameAs(global);
         assertThat(TransactionManagers.of(database, beans).get()).isSameAs(local);
+    }
+
+    @Test
+    void ofSeveralGlobalManagersTheOneThatThePoolJoinsIsUsed() {
+        beans.addBean("manager", new JtaTransactionManager(new EnlistingPool(database).transactions()));
+        beans.addBean("second", manager);
+
+        assertThat(TransactionManagers.of(pool, beans).get()).isSameAs(manager);
+    }
+
+    /** A guess would be kept, and a wrong manager rolls no position back. */
+    @Test
+    void noManagerIsChosenWhileTheDatabaseIsAway() {
+        DelegatingDataSource source = new DelegatingDataSource(new DriverManagerDataSource("jdbc:away"));
+        Supplier<PlatformTransactionManager> choice = TransactionManagers.of(source, beans);
+        assertThatExceptionOfType(CannotGetJdbcConnectionException.class).isThrownBy(choice::get);
+
+        source.setTargetDataSource(pool);
+
+        assertThat(choice.get()).isSameAs(manager);
     }
 
     @Test
