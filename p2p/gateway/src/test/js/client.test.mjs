@@ -279,6 +279,46 @@ test('messages may arrive in any pieces', async (context) => {
   await stream.return(undefined);
 });
 
+/** @param {string[]} pieces of a stream, each of which the client reads by itself */
+function streamInPieces(...pieces) {
+  const body = new ReadableStream({
+    start(stream) {
+      pieces.forEach((piece) => stream.enqueue(new TextEncoder().encode(piece)));
+      stream.close();
+    },
+  });
+  return new Response(body, { headers: { 'content-type': 'text/event-stream' } });
+}
+
+test('a piece may end one message, hold another, and begin a third', async (context) => {
+  const text = 'id: 5\ndata: 5\n\nid: 6\ndata: 6\n\nid: 7\ndata: 7\n\n';
+  const cuts = Array.from(text, (_, at) => streamInPieces(text.slice(0, at), '', text.slice(at)));
+  const stream = (await clientWith(context, ...cuts)).client.stream('blocks');
+  for (const at of cuts.keys()) {
+    for (const data of [5, 6, 7]) {
+      assert.deepEqual((await stream.next()).value, { data, position: String(data) }, `cut at ${at}`);
+    }
+  }
+  await stream.return(undefined);
+});
+
+test('a message that a lost connection cuts off is neither delivered nor skipped', async (context) => {
+  const { client, requests } = await clientWith(
+    context,
+    streamInPieces('id: 5\ndata: 5\n\nid: 6\ndata: 6'),
+    streamInPieces('id: 6\ndata: 66\n'),
+    streamInPieces('id: 6\ndata: 66\n\n'),
+  );
+  const stream = client.stream('blocks', { from: 4 });
+  assert.deepEqual((await stream.next()).value, { data: 5, position: '5' });
+  assert.deepEqual((await stream.next()).value, { data: 66, position: '6' });
+  await stream.return(undefined);
+  assert.deepEqual(
+    requests.map(({ url }) => url.search),
+    ['?from=4', '?from=5', '?from=5'],
+  );
+});
+
 test('an endless message ends a stream', async (context) => {
   const megabyte = new Uint8Array(1 << 20).fill('x'.charCodeAt(0));
   let megabytes = 0;
