@@ -18,11 +18,26 @@ import org.tallystick.model.Hash;
  * back has another number. For one call or query, in which it reads the members at most once.
  */
 final class Acknowledgers {
+    /** Noted for a name that no member has. No removal ends silence then. */
+    private static final long NO_MEMBER = 0;
+
+    /** Noted for a client that was removed before the acknowledgement. */
+    private static final long GONE = -1;
+
     private final AgreementTables tables;
     private Optional<Directory> members = Optional.empty();
 
     Acknowledgers(AgreementTables tables) {
         this.tables = tables;
+    }
+
+    /** Notes that a party which signs terms is a member. That tells it later from one for which another member has always acted. */
+    void noteSigner(CallContext context, Party party) throws ContractRevert {
+        Hash signed = AgreementHashes.signedAsMember(party);
+        boolean isFirst = context.organisation().isPresent() && tables.count(context, signed) == 0;
+        if (isFirst && noteOf(context, party.host()) != NO_MEMBER) {
+            tables.add(context, signed, 1);
+        }
     }
 
     /**
@@ -38,18 +53,22 @@ final class Acknowledgers {
         AccountId member = context.query(new SponsorOf(role)).orElse(context.sender());
         Optional<String> ofClerk = context.membership(member).organisation();
         if (ofClerk.isPresent()) {
-            noteIfMember(context, AgreementHashes.acknowledger(work), ofClerk.get());
+            tables.add(context, AgreementHashes.acknowledger(work), noteOf(context, ofClerk.get()));
         }
         if (!ofClerk.equals(Optional.of(client.host()))) {
-            noteIfMember(context, AgreementHashes.representedClient(work), client.host());
+            long ofClient = noteOf(context, client.host());
+            boolean isGone = ofClient == NO_MEMBER && tables.count(context, AgreementHashes.signedAsMember(client)) > 0;
+            tables.add(context, AgreementHashes.representedClient(work), isGone ? GONE : ofClient);
         }
     }
 
-    private void noteIfMember(CallContext context, Hash counter, String name) throws ContractRevert {
-        members(context).organisations().stream()
+    /** The number of the member with a name, plus one. */
+    private long noteOf(StateReader state, String name) throws ContractRevert {
+        return members(state).organisations().stream()
                 .filter(organisation -> organisation.name().equals(name))
+                .map(organisation -> organisation.number() + 1)
                 .findFirst()
-                .ifPresent(organisation -> tables.add(context, counter, organisation.number() + 1));
+                .orElse(NO_MEMBER);
     }
 
     boolean canObject(StateReader state, Hash work) throws ContractRevert {
@@ -59,7 +78,8 @@ final class Acknowledgers {
 
     private boolean isStillMember(StateReader state, Hash counter) throws ContractRevert {
         long noted = tables.count(state, counter);
-        return noted == 0 || members(state).organisations().stream().anyMatch(member -> member.number() + 1 == noted);
+        return noted == NO_MEMBER
+                || members(state).organisations().stream().anyMatch(member -> member.number() + 1 == noted);
     }
 
     private Directory members(StateReader state) throws ContractRevert {

@@ -128,6 +128,11 @@ final class AgreementHashes {
         return finish(begin("represented").hash(work));
     }
 
+    /** Holds 1 once a party has signed terms while it was a member of the ledger. */
+    static Hash signedAsMember(Party party) {
+        return finish(begin("signed-as-member").text(party.name()));
+    }
+
     /** Counts the invoices and credit notes of a supplier in a year. */
     static Hash series(Party supplier, int year) {
         return finish(begin("series").text(supplier.name()).i32(year));

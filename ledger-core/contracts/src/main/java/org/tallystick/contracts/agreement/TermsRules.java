@@ -242,7 +242,10 @@ record TermsRules(AgreementTables tables, Signatories signatories, AmendmentChec
         return row.client().equals(party) || row.supplier().equals(party);
     }
 
-    private static TermsConsent consent(CallContext context, Party party) {
+    private TermsConsent consent(CallContext context, Party party) throws ContractRevert {
+        if (!party.isOutside()) {
+            new Acknowledgers(tables).noteSigner(context, party);
+        }
         return new TermsConsent(
                 party, party.isOutside() ? context.transactionId() : orderOf(context), context.timestamp());
     }

@@ -16,6 +16,7 @@ import org.tallystick.contracts.agreement.WorkRecords.AnnounceSilence;
 import org.tallystick.contracts.agreement.WorkRecords.BeyondSilence;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
 /** Whose removal ends silence, when the clerk of the client Delft is not simply an account of Delft. */
@@ -58,6 +59,18 @@ class AcknowledgersTest extends WorkBench {
     void aRemovedClientIsNotBoundThroughAGuestOfTheGovernors() throws ContractRevert {
         bench.decide(asGuest);
         acknowledgeAndRemove(service, "delft");
+
+        assertSilenceEnded();
+    }
+
+    @Test
+    void aClerkThatAcknowledgesAfterTheRemovalBindsTheClientNoMore() throws ContractRevert {
+        bench.admit(client.office.account(), "delft");
+        bench.admit(supplier.office.account(), "gouda");
+        begin(draft -> draft.maximum = draft.maximum.plus(Amount.of(1))); // signed by Delft as a member
+        work = approved(hours("Anna"));
+        bench.decide(asGuest, new RemoveOrganisation("delft"));
+        bench.call(service, new AcknowledgeWork(List.of(work)));
 
         assertSilenceEnded();
     }
