@@ -230,6 +230,7 @@ class TownCertificatesIT extends TownBrowser {
 
     /** The newest key stands first. */
     private void reportTheftAndVouch(Page desk, int key, String paper) throws IOException {
+        assertThat(driver.steal(key)).as("a copy of the key's file signs").isNotNull();
         go(desk, "desk/keys");
         press(desk, "Report a theft");
         tick(desk, "sure");

@@ -147,7 +147,8 @@ public final class CertificateDesk {
                 .resolve(CertificatesPart.KEYS.preset())
                 .resolve(admitted.terms().publicKey().toHex() + ".seed");
         try {
-            P256Key secret = P256Key.fromSeed(Bytes.copyOf(Files.readAllBytes(file)));
+            P256Key secret =
+                    P256Key.fromSeed(Bytes.wrap(Files.readAllBytes(file)).slice(0, Hash.SIZE));
             return new CertificateIssuer(town.ledger().chainId(), admitted, secret);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
