@@ -181,7 +181,8 @@ public final class ApprovalsContract extends DeviceRecords {
     /**
      * Makes the next step of an approved order; {@link #runsOf} makes these. Any account may send it, in a transaction of its own.
      *
-     * <p>It succeeds also when the step reverts. It reverts, and the step stays due, while a contract of the step is stopped.
+     * <p>It succeeds also when the step reverts. It reverts, and the step stays due, while a contract of the step is stopped
+     * or the device of the preparer or the approver is withdrawn.
      *
      * @param index of the step, from 0
      * @param rest the hash of the steps after it; all zeros after the last
@@ -406,7 +407,7 @@ public final class ApprovalsContract extends DeviceRecords {
         call(Prepare.class, signing::prepare);
         act(Approve.class, signing::approve);
         act(Reject.class, signing::reject);
-        call(Run.class, new StepRules(book, failures)::run);
+        call(Run.class, new StepRules(book, devices, failures)::run);
         query(OrderOf.class, (of, state) -> orders.get(state, of.order()));
         query(FailureOf.class, (of, state) -> failures.get(state, new StepOfOrder(of.order(), of.index())));
         query(PersonOf.class, (of, state) -> enrolments.personOf(state, of.scope(), of.account()));

@@ -76,8 +76,9 @@ public abstract sealed class DeviceRecords extends RecordContract permits Approv
     }
 
     /**
-     * Ends the confirmation of a device and of its keys. The sender is a registrar or the governors. Two persons can confirm
-     * the device again after 15 minutes. For a key that a device vouches for, it ends that too.
+     * Ends the confirmation of a device and of its keys, which halts the open orders that they have signed. The sender is a
+     * registrar or the governors. Two persons can confirm the device again after 15 minutes. For a key that a device vouches
+     * for, it ends that too.
      */
     @AlwaysPossible
     @Label(in = "en", value = "Withdraw the device {device} in \"{scope}\".")

@@ -3,6 +3,7 @@ package org.tallystick.contract.approvals;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.StateMap;
@@ -10,6 +11,8 @@ import org.tallystick.contract.StateReader;
 import org.tallystick.contract.Statement;
 import org.tallystick.contract.approvals.ApprovalsContract.Enrol;
 import org.tallystick.contract.approvals.ApprovalsContract.Enrolment;
+import org.tallystick.contract.approvals.ApprovalsContract.Order;
+import org.tallystick.contract.approvals.ApprovalsContract.Signatory;
 import org.tallystick.contract.approvals.DeviceRecords.AppointDevice;
 import org.tallystick.contract.approvals.DeviceRecords.AppointmentNeedsGovernors;
 import org.tallystick.contract.approvals.DeviceRecords.Confirm;
@@ -133,6 +136,17 @@ record DeviceRules(
 
     AccountId requireDevice(StateReader state, String scope, AccountId account) throws ContractRevert {
         return deviceOf(state, scope, account).orElseThrow(() -> new ContractRevert(new NotConfirmed(account)));
+    }
+
+    /** Reverts unless a confirmed device still stands behind the preparer, and behind the approver if there is one. */
+    void requireSignersConfirmed(StateReader state, Order order) throws ContractRevert {
+        Predicate<Signatory> isWithdrawn = signer ->
+                deviceOf(state, order.office().scope(), signer.account()).isEmpty();
+        if (isWithdrawn.test(order.preparer())
+                || order.approver().filter(isWithdrawn).isPresent()) {
+            throw new ContractRevert(
+                    "signer-withdrawn", "a device that signed this order was withdrawn; reject the order");
+        }
     }
 
     private boolean isConfirmed(StateReader state, String scope, AccountId device) {

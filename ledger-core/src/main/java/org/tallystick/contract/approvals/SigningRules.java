@@ -28,7 +28,7 @@ import org.tallystick.model.Hash;
  * Which persons prepare, approve and reject an order.
  *
  * <p>A role is checked when its holder's statement arrives, and never again: the key of a browser loses its role at sign-out,
- * and what it has signed must outlast that.
+ * and what it has signed must outlast that. A device outlasts a sign-out, so each later use of a signature checks it again.
  */
 record SigningRules(OrderBook book, Enrolments enrolments, DeviceRules devices, StateMap<AccountId, Office> offices) {
     Hash prepare(Prepare call, CallContext context) throws ContractRevert {
@@ -61,6 +61,7 @@ record SigningRules(OrderBook book, Enrolments enrolments, DeviceRules devices, 
         if (approver.person().equals(order.preparer().person())) {
             throw new ContractRevert(new SamePerson());
         }
+        devices.requireSignersConfirmed(context, order);
         book.approve(context, approval.order(), order, approver);
         context.emit(new OrderApproved(approval.order(), approver.person()));
     }

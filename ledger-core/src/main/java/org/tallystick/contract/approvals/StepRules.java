@@ -39,7 +39,7 @@ import org.tallystick.model.Receipt;
  * <p>A step is used up only when it takes effect or a contract reverts it. What the runner can bring about (too low a resource
  * limit, an empty quota) or wait for (a stop) ends the whole transaction instead, so the step stays due.
  */
-record StepRules(OrderBook book, StateMap<StepOfOrder, StepFailure> failures) {
+record StepRules(OrderBook book, DeviceRules devices, StateMap<StepOfOrder, StepFailure> failures) {
     /** Leaves room in a receipt for the lengths of 32 answers, and for the rest of a {@link StepResult}. */
     private static final int MAX_ANSWER_BYTES = 4_000;
 
@@ -51,6 +51,7 @@ record StepRules(OrderBook book, StateMap<StepOfOrder, StepFailure> failures) {
         }
         Order order = book.require(context, run.order(), OrderState.APPROVED);
         int left = requireNext(run, order);
+        devices.requireSignersConfirmed(context, order);
         AccountId office = order.office().account();
         requireAdmitted(system, office);
 

@@ -12,9 +12,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.example.approvals.Till;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.access.AccessContract.MissingRole;
@@ -22,6 +25,7 @@ import org.tallystick.contract.access.AccessContract.Terms;
 import org.tallystick.contract.approvals.ApprovalsContract.AlreadyEnrolled;
 import org.tallystick.contract.approvals.ApprovalsContract.NotEnrolled;
 import org.tallystick.contract.approvals.ApprovalsContract.OrderState;
+import org.tallystick.contract.approvals.ApprovalsContract.Run;
 import org.tallystick.contract.approvals.ApprovalsContract.SamePerson;
 import org.tallystick.contract.approvals.ApprovalsContract.Step;
 import org.tallystick.contract.approvals.DeviceRecords.AppointDevice;
@@ -163,6 +167,39 @@ class DeviceRulesTest {
 
         confirmLaptop(town.anna);
         assertThat(isConfirmed(carla)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"anna", "bram"})
+    void noFurtherStepRunsOnceTheDeviceOfASignerIsWithdrawn(String dismissed) throws ContractRevert {
+        List<Step> steps = List.of(PAY, PAY);
+        Hash order = town.prepare(loginOn(town.anna, "anna's sign-in", "anna"), PAY, PAY);
+        town.approve(town.bram, order);
+        List<Run> runs = ApprovalsContract.runsOf(order, steps);
+        town.run(runs.get(0));
+
+        bench.call(town.registrar, new WithdrawDevice(SCOPE, bench.account(dismissed + "'s laptop")));
+
+        assertSignerWithdrawn(() -> town.run(runs.get(1)));
+        assertThat(town.total()).isEqualTo(5);
+        town.reject(login("carla's sign-in", "carla"), order);
+        assertThat(town.order(order).state()).isEqualTo(OrderState.REJECTED);
+    }
+
+    @Test
+    void noOrderOfAWithdrawnDeviceIsApproved() throws ContractRevert {
+        Hash order = town.prepare(loginOn(town.anna, "anna's sign-in", "anna"), PAY);
+
+        bench.call(town.registrar, new WithdrawDevice(SCOPE, town.anna));
+
+        assertSignerWithdrawn(() -> town.approve(town.bram, order));
+    }
+
+    private static void assertSignerWithdrawn(ThrowingCallable call) {
+        assertThatExceptionOfType(ContractRevert.class)
+                .isThrownBy(call)
+                .extracting(ContractRevert::code)
+                .isEqualTo("signer-withdrawn");
     }
 
     @Test

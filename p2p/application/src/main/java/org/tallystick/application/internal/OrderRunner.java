@@ -2,15 +2,19 @@ package org.tallystick.application.internal;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.tallystick.api.CallResult;
 import org.tallystick.api.RevertedException;
 import org.tallystick.application.Clerk;
 import org.tallystick.application.DossierContract;
 import org.tallystick.application.DossierContract.DossierId;
+import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Standing;
 import org.tallystick.application.Orders.Summary;
 import org.tallystick.contract.approvals.ApprovalsContract;
+import org.tallystick.contract.approvals.ApprovalsContract.OrderOf;
 import org.tallystick.contract.approvals.ApprovalsContract.Run;
+import org.tallystick.contract.approvals.DeviceRecords.IsConfirmed;
 import org.tallystick.model.Hash;
 
 /**
@@ -54,6 +58,7 @@ record OrderRunner(RunningKit kit, OrderStore orders) {
     }
 
     boolean runSteps(OrderContent order) {
+        Operation.require(!isHalted(order.summary().order()), "SignerWithdrawn");
         List<Run> runs = ApprovalsContract.runsOf(order.summary().order(), order.steps());
         int next = order.summary().done() + order.summary().failed();
         List<Run> turn = runs.subList(next, Math.min(runs.size(), next + STEPS_PER_TURN));
@@ -65,6 +70,13 @@ record OrderRunner(RunningKit kit, OrderStore orders) {
             }
         }
         return true;
+    }
+
+    /** The steps of such an order would revert at each turn until it is rejected, and use up the organisation's quota. */
+    private boolean isHalted(Hash id) {
+        return kit.query(new OrderOf(id)).filter(order -> order.isOpenAt(kit.now())).stream()
+                .flatMap(order -> Stream.concat(Stream.of(order.preparer()), order.approver().stream()))
+                .anyMatch(signer -> !kit.query(new IsConfirmed(kit.organisation(), signer.account())));
     }
 
     /** An order that was rejected, has expired or was run by another process since it was read is no fault. */

@@ -22,6 +22,7 @@ import org.tallystick.application.Operation.Write;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.Note;
 import org.tallystick.application.Orders.OrderKind;
+import org.tallystick.contract.approvals.DeviceRecords.WithdrawDevice;
 import org.tallystick.model.Hash;
 
 /** What can happen between the preparation of an erasure and the end of its call-off period. */
@@ -102,6 +103,19 @@ class WaitingOrdersTest {
         assertThat(bram.approve(anna.prepare(new ErasePatient(id))).done()).isEqualTo(1);
 
         assertThatThrownBy(() -> anna.call(new RenamePatient(id))).hasMessage("AwaitsErasure");
+    }
+
+    @Test
+    void theRunnerSendsNoStepThatAWithdrawnDeviceHasSigned() {
+        ApplicationClient carla = fixture.staff(0, "carla", "officer");
+        Hash order = carla.prepare(new ErasePatient(anna.call(new AdmitPatient())));
+        OrderStore orders = kit.ordersOf("ward");
+        OrderContent read = orders.content(order).orElseThrow();
+
+        fixture.decide(List.of(new WithdrawDevice("ward", carla.account())));
+
+        assertThatThrownBy(() -> bram.approve(order)).hasMessage("signer-withdrawn");
+        assertThatThrownBy(() -> new OrderRunner(kit, orders).runSteps(read)).hasMessage("SignerWithdrawn");
     }
 
     @Test

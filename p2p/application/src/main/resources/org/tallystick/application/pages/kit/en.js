@@ -58,6 +58,7 @@ export default {
   'reason.OrderAltered':
     'These calls are not the ones that were prepared. Do not approve them, and tell your administrator.',
   'reason.NotFound': 'We cannot find this.',
+  'reason.signer-withdrawn': 'A device that signed this order has been withdrawn. Reject it, and prepare it again.',
   'reason.NotConfirmed': 'Two colleagues must first confirm this browser. Its code is in the list of staff.',
   'reason.NotAllowed': 'You may not do this, or you are no longer signed in.',
   'reason.WrongSignature': 'The signature of this browser is not right. Reload the page.',

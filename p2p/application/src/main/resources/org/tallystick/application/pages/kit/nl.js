@@ -61,6 +61,7 @@ export default {
   'reason.OrderAltered':
     'Deze stappen zijn niet de stappen die zijn voorbereid. Keur ze niet goed, en waarschuw uw beheerder.',
   'reason.NotFound': 'We kunnen dit niet vinden.',
+  'reason.signer-withdrawn': 'Een apparaat dat deze opdracht tekende is ingetrokken. Wijs haar af, en begin opnieuw.',
   'reason.NotConfirmed': 'Twee collega’s moeten deze browser eerst bevestigen. De code staat bij de medewerkers.',
   'reason.NotAllowed': 'U mag dit niet doen, of u bent niet meer ingelogd.',
   'reason.WrongSignature': 'De handtekening van deze browser klopt niet. Laad de pagina opnieuw.',
