@@ -85,6 +85,17 @@ test('a gateway of another ledger is rejected', async (context) => {
   await assert.rejects(connect(URL_OF_GATEWAY, { chainId: hashOfBytes('01') }), { reason: 'WRONG_CHAIN' });
 });
 
+test('a trusted schema has no labels that the gateway has made up', async (context) => {
+  const honest = FIXED_ANSWERS['/v1/contracts'];
+  context.after(() => Object.assign(FIXED_ANSWERS, { '/v1/contracts': honest }));
+  const token = builtInSchema('token-1.json');
+  FIXED_ANSWERS['/v1/contracts'] = { contracts: [{ ...token, labels: { en: { Issue: 'Nothing happens.' } } }] };
+
+  const { client } = await clientWith(context);
+
+  assert.deepEqual(await client.schema('token'), { ...token, labels: {} });
+});
+
 test('a call is sent again as it was signed, until it is final', async (context) => {
   const pending = Response.json({ status: 'PENDING' });
   const { client, requests } = await clientWith(context, problem(503, 'BUSY'), pending, Response.json(SUCCESS));

@@ -2,8 +2,11 @@
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import test from 'node:test';
+import { readSteps } from '#gateway/js/client/orders.js';
+import { decodeRecord } from '#gateway/js/client/records.js';
 import { EN } from '#gateway/js/page/en.js';
 import { NL } from '#gateway/js/page/nl.js';
+import { encode, encodeCall, toHex } from '#gateway/tallystick.js';
 import { builtInSchema } from './vectors.mjs';
 
 Object.defineProperty(globalThis, 'navigator', { value: { language: 'en' } });
@@ -12,10 +15,11 @@ const { cellOf, columnsOf } = await import('#gateway/js/page/columns.js');
 const { el } = await import('#gateway/js/page/elements.js');
 const { byteSize, decimalNumber, duration, lengthOfTime, quantity } = await import('#gateway/js/page/formats.js');
 const { hadNoEffect } = await import('#gateway/js/page/proofs.js');
+const { checkAsSeen } = await import('#gateway/js/page/screens/governance.js');
 const { commissionOf, sharesFor } = await import('#gateway/js/page/screens/stake.js');
 const { read, session } = await import('#gateway/js/page/session.js');
 const { findText, phrase } = await import('#gateway/js/page/texts.js');
-const { ABSENT, show } = await import('#gateway/js/page/values.js');
+const { ABSENT, sentence, show } = await import('#gateway/js/page/values.js');
 
 const FILES = new URL('../../main/resources/org/tallystick/gateway/', import.meta.url);
 const MODULES = readdirSync(FILES, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.js'));
@@ -147,6 +151,47 @@ test('a record whose field `length` is 0 does not pass for an empty value', () =
   assert.equal(show(schema, { type: 'Size' }, { length: 0, measure: 'METRES' }), '0 m');
   assert.equal(show(schema, { type: 'list' }, []), ABSENT);
   assert.equal(show(schema, { type: 'text' }, ''), ABSENT);
+});
+
+/**
+ * @param {string} words the label of the one record
+ * @param {string} unit of its amount
+ */
+function tillSchema(words, unit) {
+  const types = { Pay: [{ name: 'amount', type: 'amount', unit }] };
+  const calls = [{ name: 'Pay', answer: { type: 'nothing' } }];
+  return { ...builtInSchema('token-1.json'), contract: 'till', calls, types, labels: { en: { Pay: words } } };
+}
+
+test('an order or a proof is told by the schema that has decoded it, whatever the gateway shows', async () => {
+  const proven = tillSchema('Pay {amount}.', 'EUR/100');
+  Object.assign(session, { client: { contracts: new Map([['till', tillSchema('Get {amount}.', 'EUR/100000')]]) } });
+  const value = { amount: 500_000 };
+  const call = toHex(encodeCall(proven, 'Pay', value));
+  const data = encode(proven, { type: 'Pay' }, value);
+
+  const { steps } = await readSteps([{ calls: [{ contract: 'till', call }] }], async () => proven);
+  const event = await decodeRecord({ contract: 'till', name: 'Pay', data }, [async () => proven]);
+
+  for (const record of [steps[0][0], event]) {
+    assert.equal([sentence(record)].flat().join(''), 'Pay €5,000.00.');
+    assert.deepEqual(Object.keys(record), ['contract', 'name', 'value']);
+  }
+});
+
+test('a governor approves no proposal whose reason, block or end the gateway has changed', async () => {
+  const proposal = { calls: [], reason: 'Ours', validUntil: '9000', atHeight: '0' };
+  const preview = { warnings: [], releases: [], changes: [] };
+  const proveTransaction = async () => ({ call: { value: { proposal } } });
+  Object.assign(session, { client: { proveTransaction, get: async () => preview } });
+  /** @param {object} lie */
+  const check = (lie) =>
+    checkAsSeen({ id: '', proposal: { ...proposal, ...lie }, approvals: [], objections: [] }, preview);
+
+  await check({});
+  for (const lie of [{ reason: 'Theirs' }, { atHeight: '1000000' }, { validUntil: '1' }]) {
+    await assert.rejects(check(lie), { reason: 'BAD_PROOF' });
+  }
 });
 
 test('calls that name made-up assets neither flood the gateway nor spoil a screen', async (context) => {

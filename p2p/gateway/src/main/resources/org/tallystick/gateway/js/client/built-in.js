@@ -19,6 +19,22 @@ const SCHEMA_HASHES = new Map([
   ['token', '2a514342582c167cf34369cecae3e5048f40fe23bcd2845e2275a91664de71ba'],
 ]);
 
+/** The same of its labels in this version of the library. The ledger does not have these, so they have no proof. */
+const LABEL_HASHES = new Map([
+  ['access', '89a51d79d1d176714b4e3d98ca46f19e7a6896e57da2ebc18a2766a8da9a7c11'],
+  ['accounts', 'b4d299f0608c613003630454df23f77e3272f36bc501f406dfada0753a69e973'],
+  ['approvals', '8b02d2ec2b761fcda2b07cb53a304b98381e53088fd4647fe23ee0111c5be05e'],
+  ['attachments', '5ec521866d4f851b6efb44d382757b61465b8063e2d4ed39300e8a3cdd3c82af'],
+  ['batch', '4f3fbd04ac4c49f796ba19e57649c6b96441620e383a80c5f9b173c103c8952c'],
+  ['bridge', 'e8ea49a033da89db43ec6f204637f862911e0c8f85abee45918ae98cffbc2035'],
+  ['fees', '54d4e5fa8589156e415948067a17fa83b4d408d9ae18abdfff87fc48d24e5454'],
+  ['governance', 'e6b2faa11a7fe36b4b28f34022e4a6b57f2dc858cdf3e9ee606e3610213bd3ad'],
+  ['members', '707bff3851f93c2b5c5aff5f7e49e08716c8df07df5058f6101fbdd7414a6a17'],
+  ['registry', '2420fbe0e8db9ed9e26a0aa40d9dc6acea817f92d959d111510bfc115bad168e'],
+  ['staking', 'fa5d1774ff83a80784d327adccc7fa8c063ce1eb0b41dc3f2128027f8f6a38c4'],
+  ['token', 'fb22a291fc02dd55b4918392b6af039321d2d708ddbf296b543f280719a50411'],
+]);
+
 /**
  * Whether a schema is that of a built-in contract. Its labels can be anything.
  * @param {string} contract
@@ -28,4 +44,15 @@ const SCHEMA_HASHES = new Map([
 export async function isBuiltInSchema(contract, schema) {
   const withoutLabels = JSON.stringify({ ...schema, labels: {} });
   return SCHEMA_HASHES.get(contract) === (await sha256(utf8(withoutLabels)));
+}
+
+/**
+ * A built-in schema, without its labels if they are not those of this version: they are what a signer reads.
+ * @param {string} contract
+ * @param {Schema} schema
+ * @returns {Promise<Schema>}
+ */
+export async function withKnownLabels(contract, schema) {
+  const isKnown = LABEL_HASHES.get(contract) === (await sha256(utf8(JSON.stringify(schema.labels))));
+  return isKnown ? schema : { ...schema, labels: {} };
 }

@@ -1,6 +1,6 @@
 // The client of one gateway. It signs only by schemas that it trusts, and checks proofs itself.
 import { checkCall, withDeposits } from './attachments.js';
-import { isBuiltInSchema } from './built-in.js';
+import { isBuiltInSchema, withKnownLabels } from './built-in.js';
 import { fromHex, fromUtf8, toHex, utf8 } from './bytes.js';
 import { Connection, queryString, settableClock } from './connection.js';
 import { check, checkProven } from './errors.js';
@@ -219,7 +219,7 @@ export class Client {
 
   /**
    * A schema that is safe to sign with: part of the genesis, built in, or proven.
-   * The labels of a built-in one are the gateway's.
+   * A built-in one has no labels if the gateway's differ from those of this client's version.
    * @param {string} contract
    * @returns {Promise<Schema>}
    * @throws {LedgerError} UNKNOWN_CONTRACT, or that of a proof
@@ -251,7 +251,7 @@ export class Client {
       return JSON.parse(founded.schema);
     }
     if (await isBuiltInSchema(contract, shown)) {
-      return shown;
+      return withKnownLabels(contract, shown);
     }
     const { value } = await this.#proveValue(`schemas/${contract}`, LEDGER_SPACE, toHex(utf8(`s${contract}`)));
     checkProven(value, `the ledger has no schema of ${contract}`);

@@ -2,7 +2,7 @@
 import { fromHex, fromUtf8, join, toHex, utf8 } from './bytes.js';
 import { check } from './errors.js';
 import { APPROVALS, stepEvent } from './orders.js';
-import { decode, decodeCall, encode } from './values.js';
+import { decode, decodeCall, decodedBy, encode } from './values.js';
 
 /** @import { EncodedRecord } from './claims.js' */
 /** @import { Proof } from './proofs.js' */
@@ -33,7 +33,9 @@ export function provenSchema({ values }, contract) {
  */
 function tryToDecode(schema, { contract, name, data }) {
   try {
-    return name ? { contract, name, value: decode(schema, { type: name }, data) } : decodeCall(schema, data);
+    return name
+      ? decodedBy(schema, { contract, name, value: decode(schema, { type: name }, data) })
+      : decodeCall(schema, data);
   } catch {
     return undefined;
   }
@@ -77,7 +79,7 @@ export async function decodeParts({ contract, name, value }, sources, events = [
  * @param {Schema} schema
  * @param {string} tableName
  */
-function tableOf({ contract, tables }, tableName) {
+export function tableOf({ contract, tables }, tableName) {
   const table = tables.find(({ name }) => name === tableName);
   check(table, `${contract} has the tables ${tables.map(({ name }) => name).join(', ')}`);
   return table;

@@ -60,6 +60,7 @@ import { DATE, DECIMAL, DURATION, MONTH } from './scalars.js';
  * @property {string} name
  * @property {any} [value] its fields
  * @property {string} [encoded] its bytes in hexadecimal, in place of `value`, if no schema describes them
+ * @property {Schema} [schema] that by which this client has decoded it, and by which to show it; not enumerable
  */
 
 /**
@@ -389,6 +390,16 @@ export function encodeCall(schema, name, fields) {
 }
 
 /**
+ * Lets a record keep the schema that has decoded it. Another one could hide its fields, or give them other words and units.
+ * @param {Schema} schema
+ * @param {ContractRecord} record
+ * @returns {ContractRecord}
+ */
+export function decodedBy(schema, record) {
+  return Object.defineProperty(record, 'schema', { value: schema });
+}
+
+/**
  * The call that some bytes stand for.
  * @param {Schema} schema
  * @param {Uint8Array} bytes
@@ -397,5 +408,5 @@ export function encodeCall(schema, name, fields) {
  */
 export function decodeCall(schema, bytes) {
   const { _type: name, ...value } = decode(schema, anyCallOf(schema), bytes);
-  return { contract: schema.contract, name, value };
+  return decodedBy(schema, { contract: schema.contract, name, value });
 }

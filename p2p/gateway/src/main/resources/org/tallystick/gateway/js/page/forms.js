@@ -122,7 +122,8 @@ export function callForm(schema, { name }) {
   const canBeProposed = !holdsAttachment(schema, { type: name }); // only its depositor can name an attachment
   const buttons = callButtons(contract, name, fields.read, result, canBeProposed);
   const form = el('form', { autocomplete: 'off' }, fields.node, readBack, buttons);
-  form.oninput = () => fill(readBack, form.matches(':valid') && sentence({ contract, name, value: fields.read() }));
+  form.oninput = () =>
+    fill(readBack, form.matches(':valid') && sentence({ contract, name, value: fields.read(), schema }));
   form.onsubmit = (event) => event.preventDefault();
   return [form, result];
 }

@@ -132,12 +132,21 @@ export function show(schema, type, value, options = {}) {
 }
 
 /**
+ * What this browser has decoded is shown by the schema that has decoded it. The rest is the gateway's word anyway.
+ * @param {ContractRecord} record
+ */
+function schemaOf({ contract, schema }) {
+  return schema ?? shownSchema(contract);
+}
+
+/**
  * All fields of a call, event or reason.
  * @param {ContractRecord} record
  * @returns {Child}
  */
-export function fields({ contract, name, value, encoded }) {
-  return show(shownSchema(contract), { type: value ? name : 'bytes' }, value ?? encoded, { whole: true });
+export function fields(record) {
+  const { name, value, encoded } = record;
+  return show(schemaOf(record), { type: value ? name : 'bytes' }, value ?? encoded, { whole: true });
 }
 
 /**
@@ -217,8 +226,9 @@ class Telling {
  * @param {ShowOptions & {sender?: string}} [options] a label may name the `sender`
  * @returns {Child}
  */
-export function sentence({ contract, name, value }, { sender, whole } = {}) {
-  const schema = shownSchema(contract);
+export function sentence(record, { sender, whole } = {}) {
+  const { contract, name, value } = record;
+  const schema = schemaOf(record);
   const telling = new Telling(schema, { whole, sender: sender && accountLink(sender, { whole }) });
   if (value && label(schema, name)) {
     return telling.record(name, value);
@@ -274,7 +284,7 @@ function senderOf(event, { call, events }, signer) {
  * @returns {Child}
  */
 export function story(status, { sender, call, events, revert, parts, revertedPart }) {
-  const labelled = events.filter((event) => label(shownSchema(event.contract), event.name));
+  const labelled = events.filter((event) => label(schemaOf(event), event.name));
   if (labelled.length === 0) {
     const place = revertedPart !== undefined && [phrase('value.inCall', { number: revertedPart + 1 }), ' '];
     const reason = revert && [place, sentence(revert)];

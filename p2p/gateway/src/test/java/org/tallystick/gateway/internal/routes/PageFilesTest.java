@@ -3,12 +3,23 @@ package org.tallystick.gateway.internal.routes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.gateway.internal.TestRequests;
 import org.tallystick.gateway.internal.reply.HttpAnswer;
 import org.tallystick.gateway.internal.reply.HttpStatus;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.execution.BuiltInContracts;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.schema.ContractSchema;
 
 class PageFilesTest {
     private final PageFiles files = new PageFiles(Optional.empty());
@@ -46,6 +57,23 @@ class PageFilesTest {
         String charts = new String(get("/charts.css", Map.of()).body().toArray(), UTF_8);
 
         assertThat(page).contains(charts).doesNotContain("@import");
+    }
+
+    @Test
+    void theClientKnowsTheLabelsOfEachBuiltInContract() throws MalformedException {
+        List<RecordContract> contracts = new ArrayList<>(BuiltInContracts.with(new GovernanceContract()));
+        contracts.add(BuiltInContracts.BATCH);
+        List<String> entries = new ArrayList<>();
+        for (RecordContract contract : contracts) {
+            ContractSchema schema = contract.codec().schema();
+            Map<?, ?> json = (Map<?, ?>) JsonText.valueOf(JsonText.parse(schema.toJson()));
+            Hash hash = Sha256.hash(Bytes.utf8(JsonText.compact(json.get("labels"))));
+            entries.add("['%s', '%s'],".formatted(schema.contract().name(), hash.toHex()));
+        }
+
+        assertThat(new String(get("/js/client/built-in.js", Map.of()).body().toArray(), UTF_8))
+                .as("LABEL_HASHES; after changing a label, take over the entry that is missing")
+                .contains(entries);
     }
 
     @Test

@@ -1,5 +1,5 @@
 // What an order does in all. Each line leads to the steps that it counts.
-import { card, el, lines, link, session, show, title } from '../../../parts.js';
+import { card, el, lines, link, show, title } from '../../../parts.js';
 import { pathInRole } from '../address.js';
 import { parsePath, pathLabel } from '../changes.js';
 import { spread } from '../widgets.js';
@@ -42,7 +42,7 @@ export function totalsCard({ summary, totals, created, changedFields }, { steps 
   ];
   const ofCalls = Array.from(counts, ([key, count]) => {
     const [contract, name] = key.split(' ');
-    const schema = session.client.contracts.get(contract);
+    const schema = calls.find((call) => call.contract === contract)?.schema;
     const sums = totals.find((total) => total.contract === contract && total.name === name)?.sums ?? [];
     const figures = (withoutTotals.has(`${contract}.${name}`) ? [] : sums).map(({ field, unit, sum }) => [
       el('small', title(schema, `${name}.${field}`)),

@@ -74,14 +74,22 @@ function startingPointOf({ obstacle, changes }) {
 }
 
 /**
- * Checks that the ledger has the calls that the governor has read, and that they still apply to the same state.
+ * What a governor reads of a proposal. Its epoch is left out, since that moves on while it is open.
+ * @param {OpenProposal['proposal']} [proposal]
+ */
+function termsOf(proposal) {
+  return proposal && [proposal.calls, proposal.reason, proposal.atHeight, proposal.validUntil];
+}
+
+/**
+ * Checks that the ledger has the proposal that the governor has read, and that it still applies to the same state.
  * @param {OpenProposal} open
  * @param {Preview} seen
  */
-async function checkAsSeen({ id, proposal }, seen) {
+export async function checkAsSeen({ id, proposal }, seen) {
   const [proof, current] = await Promise.all([session.client.proveTransaction(id), readPreview(id)]);
-  if (!isSameJson(proof.call.value?.proposal?.calls, proposal.calls)) {
-    throw new LedgerError('BAD_PROOF', 'the proposal has other calls');
+  if (!isSameJson(termsOf(proof.call.value?.proposal), termsOf(proposal))) {
+    throw new LedgerError('BAD_PROOF', 'the proposal has other calls or terms');
   }
   if (seen.failure || !isSameJson(startingPointOf(current), startingPointOf(seen))) {
     throw new LedgerError('CHANGED');

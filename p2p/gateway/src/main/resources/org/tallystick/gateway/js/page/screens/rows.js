@@ -1,4 +1,5 @@
 // The rows of a table, or the events of one kind: filtered, sorted and in pages.
+import { tableOf } from '../../client/records.js';
 import { live, output, secondaryButton } from '../actions.js';
 import { cellOf, columnsOf, typeIn } from '../columns.js';
 import { choice, control, dependentControl } from '../controls.js';
@@ -104,12 +105,13 @@ function sortingLink(listing, { path, name }) {
 
 /**
  * @param {Listing} listing
- * @param {Schema['tables'][number]} stateTable
  * @param {unknown} key
  */
-function proofButton({ schema, result }, stateTable, key) {
+function proofButton({ schema: { contract }, name, result }, key) {
   return secondaryButton(t('rows.check'), result, async () => {
-    const proof = await session.client.proveRow(schema.contract, stateTable.name, key);
+    const proof = await session.client.proveRow(contract, name, key);
+    const schema = await session.client.schema(contract); // the list's schema is only the gateway's word
+    const stateTable = tableOf(schema, name);
     const row = facts(
       [t('common.id'), show(schema, stateTable.key, key)],
       [t('common.value'), show(schema, stateTable.value, proof.value)],
@@ -129,7 +131,7 @@ function rowsTable(listing, rows) {
   const headings = columns.map((column) => sortingLink(listing, column));
   const cells = rows.map((row) => [
     ...columns.map((column) => show(schema, typeIn(row, column), cellOf(row, column))),
-    stateTable ? proofButton(listing, stateTable, row.key) : detailsLink(row.transaction),
+    stateTable ? proofButton(listing, row.key) : detailsLink(row.transaction),
   ]);
   return table(title(schema, name), [...headings, t(stateTable ? 'proof.title' : 'common.transaction')], cells);
 }
