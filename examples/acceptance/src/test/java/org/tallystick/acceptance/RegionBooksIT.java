@@ -33,6 +33,7 @@ import org.tallystick.examples.municipality.demo.TermsBuilder;
 import org.tallystick.examples.municipality.demo.TermsDesk;
 import org.tallystick.examples.municipality.demo.WorkDesk;
 import org.tallystick.examples.municipality.demo.WorkDesk.DeskStatement;
+import org.tallystick.examples.municipality.invoices.Invoices;
 import org.tallystick.model.Hash;
 
 /** The screens for payments and the financial system. The insurer's system has an address, the care organisation's a folder. */
@@ -93,7 +94,8 @@ class RegionBooksIT extends TownBrowser {
         assertThat(List.of(dues.clientWord(), dues.supplierWord())).containsOnly(new BookWord(true, dues.gross()));
         assertThat(town.finance().receivedTwice()).isZero();
         assertThat(payee.bookkeeper().bookings())
-                .filteredOn(booking -> booking.text("reference").equals(carers.id() + ":" + bought.printed()))
+                .filteredOn(booking ->
+                        booking.text("reference").equals(carers.id() + ":" + Invoices.paymentReference(bought, dues)))
                 .singleElement()
                 .satisfies(booking ->
                         assertThat(booking.files().get("invoice.xml")).isEqualTo(new InvoiceDesk(carers).xml(bought)));

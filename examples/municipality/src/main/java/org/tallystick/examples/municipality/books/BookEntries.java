@@ -91,7 +91,7 @@ final class BookEntries implements Courier.Source {
         if (posting.invoice().isPresent()) {
             Due due = due(posting.invoice().get());
             EntryKind kind = isPayment ? EntryKind.PAYMENT : kindOf(due, books.party());
-            return new Subject(kind, BookReferences.of(due.id()), due.otherThan(books.party()));
+            return new Subject(kind, BookReferences.of(due), due.otherThan(books.party()));
         } else if (posting.terms().isPresent()) {
             TermsId id = posting.terms().get();
             AgreementTerms terms = termsOf(id);
@@ -132,7 +132,12 @@ final class BookEntries implements Courier.Source {
         TradeSide side = TradeSide.of(books.party(), row.client());
         Codes codes = codesOf(new TermsId(row.agreement(), row.version()), side);
         return new JournalLines()
-                .invoice(side, codes, BookReferences.of(id), posting, row.tax().units());
+                .invoice(
+                        side,
+                        codes,
+                        BookReferences.of(due(id)),
+                        posting,
+                        row.tax().units());
     }
 
     private JournalLines ofAccrual(BookPosting posting, TermsId id) {
@@ -144,9 +149,10 @@ final class BookEntries implements Courier.Source {
     private JournalLines ofSettlement(BookPosting posting) {
         JournalLines lines = new JournalLines();
         for (InvoiceId id : books.getSettlement(posting.settlement()).plan().invoices()) {
-            InvoiceDues row = due(id).row();
+            Due due = due(id);
+            InvoiceDues row = due.row();
             TradeSide side = TradeSide.of(books.party(), row.client());
-            lines.close(posting.year(), side, BookReferences.of(id), row.centsFor(books.party()));
+            lines.close(posting.year(), side, BookReferences.of(due), row.centsFor(books.party()));
         }
         String reference = books.references().ofSettlement(books.getSettlement(posting.settlement()));
         return lines.add(posting.year(), AccountPurpose.SETTLEMENTS, reference, posting.cents());
@@ -160,7 +166,7 @@ final class BookEntries implements Courier.Source {
         }
         Due due = due(posting.invoice().get());
         TradeSide side = TradeSide.of(books.party(), due.row().client());
-        return lines.close(posting.year(), side, BookReferences.of(due.id()), posting.cents());
+        return lines.close(posting.year(), side, BookReferences.of(due), posting.cents());
     }
 
     private Codes codesOf(TermsId id, TradeSide side) {

@@ -2,7 +2,9 @@ package org.tallystick.examples.municipality.books;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -11,7 +13,9 @@ import org.tallystick.contracts.agreement.InvoiceRecords.SettlementPlan;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.examples.municipality.books.OwnBooks.Due;
 import org.tallystick.examples.municipality.books.OwnBooks.Settled;
+import org.tallystick.examples.municipality.invoices.Invoices;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
@@ -20,15 +24,28 @@ import org.tallystick.model.Hash;
  * that is restored or replaced has the same.
  */
 record BookReferences(Hash chainId, Party own) {
-    private static final String NUMBER = "(2\\d{3})-(\\d{5,9})";
+    private static final String NUMBER = "(2\\d{3})-(\\d{5,9})(?:-(\\p{XDigit}{" + Invoices.CODE_DIGITS + "}))?";
     private static final Pattern NUMBER_IN_TEXT = Pattern.compile("(?<!\\d)" + NUMBER + "(?!\\d)");
     private static final Pattern INVOICE = Pattern.compile("(?:([^:]{1,84}):)?" + NUMBER);
     private static final Pattern FILE = Pattern.compile("(?i)\\bTF([0-9A-F]{24})\\b");
     private static final int FILE_DIGITS = 24;
     private static final int DEBT_DIGITS = 8;
 
-    /** The year and the number on an invoice. Several suppliers can use the same. */
-    record PrintedNumber(int year, int number) {}
+    /**
+     * The year and the number on an invoice. Several suppliers can use the same.
+     *
+     * @param code that follows them in a payment reference, in upper case; empty if the text has none
+     */
+    record PrintedNumber(int year, int number, String code) {
+        /** Whether the code, if there is one, is that of an invoice with this number. */
+        boolean fits(Due due) {
+            return code.isEmpty() || of(due).endsWith("-" + code);
+        }
+
+        private PrintedNumber withoutCode() {
+            return new PrintedNumber(year, number, "");
+        }
+    }
 
     /**
      * A settlement as a text names it.
@@ -41,6 +58,11 @@ record BookReferences(Hash chainId, Party own) {
     /** Such as {@code delft:2027-00012}. */
     static String of(InvoiceId id) {
         return id.supplier().name() + ":" + id.printed();
+    }
+
+    /** Such as {@code delft:2027-00012-7C2E55}. Unlike the number, it is not given to another debt after lost blocks. */
+    static String of(Due due) {
+        return due.id().supplier().name() + ":" + Invoices.paymentReference(due.id(), due.row());
     }
 
     /**
@@ -85,7 +107,7 @@ record BookReferences(Hash chainId, Party own) {
         return Sha256.hash(Bytes.utf8(text.toString()));
     }
 
-    /** A number without a supplier is one of the organisation's own. */
+    /** A number without a supplier is one of the organisation's own. A code is not checked. */
     Optional<InvoiceId> invoice(String reference) {
         Matcher parts = INVOICE.matcher(reference);
         try {
@@ -113,13 +135,22 @@ record BookReferences(Hash chainId, Party own) {
                 .toList();
     }
 
+    /** A number that also stands with a code counts only with it. */
     static List<PrintedNumber> numbersIn(String text) {
-        return NUMBER_IN_TEXT
+        List<PrintedNumber> all = NUMBER_IN_TEXT
                 .matcher(text)
                 .results()
-                .map(found -> new PrintedNumber(Integer.parseInt(found.group(1)), Integer.parseInt(found.group(2))))
+                .map(found -> new PrintedNumber(
+                        Integer.parseInt(found.group(1)),
+                        Integer.parseInt(found.group(2)),
+                        Objects.toString(found.group(3), "").toUpperCase(Locale.ROOT)))
                 .distinct()
                 .toList();
+        Set<PrintedNumber> coded = all.stream()
+                .filter(number -> !number.code().isEmpty())
+                .map(PrintedNumber::withoutCode)
+                .collect(Collectors.toSet());
+        return all.stream().filter(number -> !coded.contains(number)).toList();
     }
 
     /** The first digits of the order whose payment file a text names. */

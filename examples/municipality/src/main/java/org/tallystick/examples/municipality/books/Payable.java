@@ -3,6 +3,7 @@ package org.tallystick.examples.municipality.books;
 import java.util.Optional;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.TermsRecords.TermsState;
+import org.tallystick.examples.municipality.books.BookReferences.PrintedNumber;
 import org.tallystick.examples.municipality.books.BookReferences.TransferNumber;
 import org.tallystick.examples.municipality.books.OwnBooks.Due;
 import org.tallystick.examples.municipality.books.OwnBooks.Settled;
@@ -11,21 +12,45 @@ import org.tallystick.model.Amount;
 /**
  * What a payment is noted on: an invoice or a credit note, or else the settlement that has it.
  *
- * @param reference by which the payment has named it
- * @param namesSettlement whether that is the settlement's
+ * @param reference of the invoice or settlement that the payment has named
  */
-record Payable(String reference, boolean namesSettlement, Due due, Optional<Settled> settled) {
+record Payable(String reference, Naming naming, Due due, Optional<Settled> settled) {
+    /** How a payment has named it. */
+    enum Naming {
+        SETTLEMENT,
+        INVOICE,
+        /** An invoice's number without its code. A lost invoice may have had that number too. */
+        NUMBER_ALONE
+    }
+
     static Payable of(OwnBooks books, Due due) {
+        return of(books, due, Naming.INVOICE);
+    }
+
+    /** Empty if the number has the code of another debt. */
+    static Optional<Payable> ofInvoice(OwnBooks books, Due due, PrintedNumber named) {
+        Naming naming = named.code().isEmpty() ? Naming.NUMBER_ALONE : Naming.INVOICE;
+        return named.fits(due) ? Optional.of(of(books, due, naming)) : Optional.empty();
+    }
+
+    /** By the reference of an invoice's entry, or by its number alone. */
+    static Optional<Payable> ofInvoice(OwnBooks books, String reference) {
+        String number = reference.substring(reference.indexOf(':') + 1);
+        return books.references()
+                .invoice(reference)
+                .flatMap(books::due)
+                .flatMap(due ->
+                        ofInvoice(books, due, BookReferences.numbersIn(number).get(0)));
+    }
+
+    private static Payable of(OwnBooks books, Due due, Naming naming) {
         return new Payable(
-                BookReferences.of(due.id()),
-                false,
-                due,
-                books.settlement(due.row().settlement()));
+                BookReferences.of(due), naming, due, books.settlement(due.row().settlement()));
     }
 
     static Payable of(OwnBooks books, Settled settled) {
         Due first = books.due(settled.plan().invoices().get(0)).orElseThrow();
-        return new Payable(books.references().ofSettlement(settled), true, first, Optional.of(settled));
+        return new Payable(books.references().ofSettlement(settled), Naming.SETTLEMENT, first, Optional.of(settled));
     }
 
     /** A proposal cannot be paid. The number alone is not enough, since a recovery can give it twice. */
@@ -41,10 +66,7 @@ record Payable(String reference, boolean namesSettlement, Due due, Optional<Sett
         return books.references().transfersIn(reference).stream()
                 .findFirst()
                 .flatMap(named -> ofSettlement(books, named))
-                .or(() -> books.references()
-                        .invoice(reference)
-                        .flatMap(books::due)
-                        .map(due -> of(books, due)));
+                .or(() -> ofInvoice(books, reference));
     }
 
     /** The same for all references to one debt. */

@@ -11,6 +11,7 @@ import org.tallystick.contracts.agreement.InvoiceRecords.MarkedPayment;
 import org.tallystick.contracts.agreement.InvoiceRecords.NotePayment;
 import org.tallystick.contracts.agreement.InvoiceRecords.PaidAlready;
 import org.tallystick.examples.municipality.books.OwnBooks.Settled;
+import org.tallystick.examples.municipality.books.Payable.Naming;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
@@ -70,11 +71,12 @@ final class PaymentNotes {
         return outcome;
     }
 
-    private ReportOutcome judge(Payable payable, long cents, LocalDate day) {
+    /** What {@link #add} would say of a new payment. */
+    ReportOutcome judge(Payable payable, long cents, LocalDate day) {
         long open = open(payable);
         if (day.getYear() < FIRST_YEAR || day.getYear() > LAST_YEAR) {
             return ReportOutcome.UNREADABLE;
-        } else if (!payable.namesSettlement()
+        } else if (payable.naming() != Naming.SETTLEMENT
                 && payable.settled().filter(found -> found.plan().netting()).isPresent()) {
             return ReportOutcome.NETTED;
         } else if (cents == 0 || cents == Long.MIN_VALUE) {

@@ -17,6 +17,7 @@ import org.tallystick.examples.municipality.books.FinanceReport.Booked;
 import org.tallystick.examples.municipality.books.FinanceReport.Paid;
 import org.tallystick.examples.municipality.books.FinanceReport.Refused;
 import org.tallystick.examples.municipality.books.OwnBooks.Due;
+import org.tallystick.examples.municipality.books.Payable.Naming;
 import org.tallystick.model.Hash;
 
 /**
@@ -62,12 +63,14 @@ final class ReportIntake {
     }
 
     private ReportOutcome judgeBooking(Booked report) {
-        Optional<Due> due = books.references().invoice(report.reference()).flatMap(books::due);
-        if (due.isEmpty()) {
+        Optional<Payable> invoice = Payable.ofInvoice(books, report.reference());
+        if (invoice.isEmpty()) {
             return ReportOutcome.UNKNOWN_NUMBER;
+        } else if (invoice.get().naming() == Naming.NUMBER_ALONE) {
+            return ReportOutcome.NUMBER_ALONE;
         }
-        boolean isNew = !due.get().row().wordOf(books.party()).booked()
-                && booked.add(due.get().id());
+        Due due = invoice.get().due();
+        boolean isNew = !due.row().wordOf(books.party()).booked() && booked.add(due.id());
         return isNew ? ReportOutcome.NOTED : ReportOutcome.DUPLICATE;
     }
 
@@ -75,6 +78,8 @@ final class ReportIntake {
         Optional<Payable> payable = Payable.named(books, report.reference());
         if (payable.isEmpty()) {
             return ReportOutcome.UNKNOWN_NUMBER;
+        } else if (payable.get().naming() == Naming.NUMBER_ALONE) {
+            return ReportOutcome.NUMBER_ALONE;
         }
         Hash mark = report.bankReference().isEmpty()
                 ? books.references().hash("report", report.id())

@@ -33,7 +33,9 @@ public enum ReportOutcome {
     /** An earlier report had this id and another content. */
     ID_REUSED,
     /** The report is not as specified. */
-    UNREADABLE;
+    UNREADABLE,
+    /** It has an invoice's number without the code, so it may be for a lost invoice with that number. It is not noted. */
+    NUMBER_ALONE;
 
     /** Whether a person has to look into it. */
     public boolean needsAttention() {

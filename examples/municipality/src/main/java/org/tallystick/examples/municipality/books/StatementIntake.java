@@ -16,6 +16,7 @@ import org.tallystick.application.bank.BankStatement;
 import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import org.tallystick.examples.municipality.books.BookReferences.PrintedNumber;
 import org.tallystick.examples.municipality.books.BookReferences.TransferNumber;
+import org.tallystick.examples.municipality.books.Payable.Naming;
 import org.tallystick.examples.municipality.books.SettlementOperations.MatchedTransfer;
 import org.tallystick.examples.municipality.books.SettlementOperations.StatementResult;
 import org.tallystick.model.Hash;
@@ -182,14 +183,17 @@ final class StatementIntake {
     /** Every supplier counts from 1, so the other account, and then the direction, must tell documents with one number apart. */
     private List<Payable> candidatesFor(BankTransfer transfer, PrintedNumber number) {
         List<Payable> all = books.numbered(number.year(), number.number()).stream()
-                .map(due -> Payable.of(books, due))
+                .flatMap(due -> Payable.ofInvoice(books, due, number).stream())
                 .toList();
-        String account =
-                (transfer.cents() < 0) != transfer.isReturn() ? transfer.creditorAccount() : transfer.debtorAccount();
-        List<Payable> ofAccount = narrowed(
-                all, one -> !account.isEmpty() && books.hasAccount(one.due().otherThan(books.party()), account));
+        List<Payable> ofAccount = narrowed(all, one -> hasAccountOfOtherParty(transfer, one));
         int direction = Long.signum(transfer.cents()) * (transfer.isReturn() ? -1 : 1);
         return narrowed(ofAccount, one -> one.direction(books.party()) == direction);
+    }
+
+    private boolean hasAccountOfOtherParty(BankTransfer transfer, Payable payable) {
+        String account =
+                (transfer.cents() < 0) != transfer.isReturn() ? transfer.creditorAccount() : transfer.debtorAccount();
+        return !account.isEmpty() && books.hasAccount(payable.due().otherThan(books.party()), account);
     }
 
     private static List<Payable> narrowed(List<Payable> all, Predicate<Payable> fits) {
@@ -225,8 +229,17 @@ final class StatementIntake {
             return outcome.needsAttention() ? outcome : ReportOutcome.OLD_FILE;
         } else if (cents > 0 && cents < payments.open(payable) && isFromStranger(transfer, payable)) {
             return ReportOutcome.PART_OF_STRANGER;
+        } else if (mayBeForAnotherDebt(transfer, payable, cents)) {
+            ReportOutcome outcome = payments.judge(payable, cents, transfer.day());
+            return outcome.needsAttention() ? outcome : ReportOutcome.NUMBER_ALONE;
         }
         return payments.add(mark, payable, cents, transfer.day());
+    }
+
+    /** Without the code, the amount and the account must show that it is this debt, or an equal one between the same parties. */
+    private boolean mayBeForAnotherDebt(BankTransfer transfer, Payable payable, long cents) {
+        return payable.naming() == Naming.NUMBER_ALONE
+                && (cents != payments.open(payable) || !hasAccountOfOtherParty(transfer, payable));
     }
 
     private boolean isFromStranger(BankTransfer transfer, Payable payable) {

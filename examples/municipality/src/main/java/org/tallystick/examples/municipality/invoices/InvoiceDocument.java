@@ -11,11 +11,13 @@ import java.util.Optional;
  * <p>Amounts are cents and never negative. They are those that the contract has computed; nothing here rounds.
  *
  * @param number unique for its seller
+ * @param paymentReference what a payment quotes
  * @param credits the number of the invoice that this document corrects; present for a credit note only
  * @param lines at least one
  */
 public record InvoiceDocument(
         String number,
+        String paymentReference,
         Optional<String> credits,
         Dates dates,
         Trader seller,

@@ -21,8 +21,14 @@ import org.tallystick.examples.municipality.invoices.InvoiceDocument.References;
 import org.tallystick.examples.municipality.invoices.InvoiceDocument.Tax;
 import org.tallystick.examples.municipality.invoices.InvoiceDocument.Trader;
 
-/** The four records from which a document follows. None of them changes once the invoice is made. */
-record InvoiceSources(InvoiceId id, InvoiceRow row, Wording wording, Particulars supplier, Particulars client) {
+/** The values from which a document follows. None of them changes once the invoice is made. */
+record InvoiceSources(
+        InvoiceId id,
+        String paymentReference,
+        InvoiceRow row,
+        Wording wording,
+        Particulars supplier,
+        Particulars client) {
     /** Has a line for each item of each statement, since the contract has rounded each of these. */
     InvoiceDocument document() {
         List<InvoiceItem> lines = row.works().stream()
@@ -32,6 +38,7 @@ record InvoiceSources(InvoiceId id, InvoiceRow row, Wording wording, Particulars
         int basisPoints = (int) row.vat().percent().times(100).toLong(RoundingMode.UNNECESSARY);
         return new InvoiceDocument(
                 id.printed(),
+                paymentReference,
                 row.credits().map(InvoiceId::printed),
                 new Dates(row.issued(), row.payBy(), row.firstDay(), row.lastDay()),
                 trader(supplier),

@@ -1,26 +1,34 @@
 package org.tallystick.examples.municipality.invoices;
 
+import java.util.Locale;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
 import org.tallystick.application.Operation;
 import org.tallystick.contract.ContractCodec;
+import org.tallystick.contracts.agreement.InvoiceRecords.DuesOf;
+import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceDues;
 import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceEvidence;
 import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceOf;
 import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceRow;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.agreements.Agreements;
 import org.tallystick.examples.municipality.invoices.UblWriter.Profile;
 import org.tallystick.examples.municipality.parties.PartyDirectory;
+import org.tallystick.model.Bytes;
 
 /**
  * The invoices and credit notes to which this node's organisation is a party. Safe for use by several threads; methods block, and
  * refuse the operation with {@code NoInvoice} for any other id.
  */
 public final class Invoices {
+    /** The hexadecimal digits of the code in a {@link #paymentReference}. */
+    public static final int CODE_DIGITS = 6;
+
     private final Organisation organisation;
     private final Agreements agreements;
 
@@ -33,6 +41,23 @@ public final class Invoices {
     /** A name for its files, without an ending, such as {@code delft-2027-00012}. */
     public static String fileName(InvoiceId id) {
         return id.supplier().name().replaceAll("[^A-Za-z0-9-]", "_") + "-" + id.printed();
+    }
+
+    /**
+     * What a payment quotes, such as {@code 2027-00012-7C2E55}: the number and a code of the debt. After lost blocks a number is
+     * given again, but another debt gets another code.
+     */
+    public static String paymentReference(InvoiceId id, InvoiceDues dues) {
+        String debt = String.join(
+                "\n",
+                id.supplier().name(),
+                id.printed(),
+                dues.client().name(),
+                dues.agreement().toHex(),
+                dues.period().toString(),
+                Long.toString(dues.centsFor(id.supplier())));
+        String code = Sha256.hash(Bytes.utf8(debt)).toHex().substring(0, CODE_DIGITS);
+        return id.printed() + "-" + code.toUpperCase(Locale.ROOT);
     }
 
     /** What the ledger has. */
@@ -55,6 +80,8 @@ public final class Invoices {
         PartyDirectory parties = agreements.directory();
         return new InvoiceSources(
                         id,
+                        paymentReference(
+                                id, organisation.kit().query(new DuesOf(id)).orElseThrow()),
                         row,
                         agreements.get(row.agreement(), row.version()).wording(),
                         parties.get(id.supplier(), row.supplierProfile()),

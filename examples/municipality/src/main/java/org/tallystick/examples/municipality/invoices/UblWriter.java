@@ -134,7 +134,7 @@ public final class UblWriter {
         Trader payee = document.isCreditNote() ? document.buyer() : document.seller();
         xml.group("cac:PaymentMeans", () -> {
             xml.text("cbc:PaymentMeansCode", SEPA_TRANSFER);
-            xml.text("cbc:PaymentID", document.number());
+            xml.text("cbc:PaymentID", document.paymentReference());
             identified("cac:PayeeFinancialAccount", payee.iban());
         });
         if (document.isCreditNote()) {

@@ -55,6 +55,12 @@ class BookReferencesTest {
     @Test
     void aDateOrALongerNumberIsNoInvoice() {
         assertThat(BookReferences.numbersIn("2027-03-05 12027-00001 nr.2027-00002"))
-                .containsExactly(new PrintedNumber(2027, 2));
+                .containsExactly(new PrintedNumber(2027, 2, ""));
+    }
+
+    @Test
+    void aNumberHasTheCodeThatFollowsIt() {
+        assertThat(BookReferences.numbersIn("2027-00001-2027-00002, kenmerk 2027-00002-7c2e55"))
+                .containsExactly(new PrintedNumber(2027, 1, ""), new PrintedNumber(2027, 2, "7C2E55"));
     }
 }

@@ -114,6 +114,11 @@ abstract class BooksOnBench {
         return sheet(member).settlements().get(0).reference();
     }
 
+    /** Of one of a member's entries for its financial system. */
+    static String referenceOf(BenchOrganisation member, long entry) {
+        return new BookEntries(booksOf(member)).withoutLines(entry).reference();
+    }
+
     static PreparePayments payAll() {
         return new PreparePayments(List.of(), Optional.empty());
     }

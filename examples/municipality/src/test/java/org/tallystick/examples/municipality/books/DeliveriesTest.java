@@ -61,7 +61,7 @@ class DeliveriesTest extends BooksOnBench {
         }
         assertThat(town.health()).hasSize(2).first().asString().contains("entry 1 of 2", "503");
         assertThat(status().delivering().orElseThrow().kind()).isEqualTo(LinkFault.Kind.ERROR_STATUS);
-        assertThat(status().next().orElseThrow().reference()).isEqualTo("rivierstad:2027-00001");
+        assertThat(status().next().orElseThrow().reference()).matches("rivierstad:2027-00001-[0-9A-F]{6}");
 
         books.become(Mood.WELL);
         town.call(town.manager(), new HurryLink());

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.tallystick.contracts.agreement.InvoiceRecords.BookWord;
 import org.tallystick.contracts.agreement.InvoiceRecords.DuesOf;
 import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceDues;
 import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
@@ -17,16 +18,19 @@ import org.tallystick.examples.municipality.books.FinanceReport.Refused;
 import org.tallystick.examples.municipality.books.SettlementOperations.PrepareUndo;
 import org.tallystick.examples.municipality.demo.MadeUpBank;
 import org.tallystick.examples.municipality.demo.MadeUpBank.Style;
+import org.tallystick.model.Amount;
 
 class ReportIntakeTest extends BooksOnBench {
-    private static final String BOUGHT = "rivierstad:2027-00001";
+    private static final String NUMBER = "rivierstad:2027-00001";
 
     private InvoiceId bought;
+    private String reference;
 
     @BeforeEach
     void buy() {
         found(Map.of());
         bought = purchase(10);
+        reference = referenceOf(town, 1);
     }
 
     private List<String> take(FinanceReport... reports) {
@@ -38,7 +42,7 @@ class ReportIntakeTest extends BooksOnBench {
 
     @Test
     void aBookingIsThatSidesOwnWord() {
-        assertThat(take(new Booked("a", BOUGHT), new Booked("b", BOUGHT), new Booked("c", "2027-00001")))
+        assertThat(take(new Booked("a", reference), new Booked("b", reference), new Booked("c", "2027-00001")))
                 .containsExactly("NOTED", "DUPLICATE", "UNKNOWN_NUMBER");
         InvoiceDues dues = region.query(new DuesOf(bought)).orElseThrow();
         assertThat(dues.clientWord().booked()).isTrue();
@@ -47,12 +51,12 @@ class ReportIntakeTest extends BooksOnBench {
 
     @Test
     void aReportThatIsReadAgainAfterACrashCountsOnce() {
-        Paid part = new Paid("a", BOUGHT, -HOUR, DAY, "");
+        Paid part = new Paid("a", reference, -HOUR, DAY, "");
         assertThat(take(part, part)).containsExactly("PART_PAYMENT", "DUPLICATE");
         assertThat(take(
                         part,
-                        new Paid("a", BOUGHT, -2 * HOUR, DAY, ""),
-                        new Paid("b", BOUGHT, Long.MIN_VALUE, DAY, "")))
+                        new Paid("a", reference, -2 * HOUR, DAY, ""),
+                        new Paid("b", reference, Long.MIN_VALUE, DAY, "")))
                 .containsExactly("DUPLICATE", "ID_REUSED", "WRONG_AMOUNT");
         assertThat(paidBy(town, bought)).isEqualTo(HOUR);
         assertThat(booksOf(town).progress().last())
@@ -63,17 +67,17 @@ class ReportIntakeTest extends BooksOnBench {
     @Test
     void aPaymentThatTheBankAndTheSystemBothTellOfCountsOnce() {
         MadeUpBank bank = new MadeUpBank(ibanOf(town), MadeUpBank.OPENING_CENTS);
-        String bankReference = bank.transferToTown(ibanOf(neighbour), -HOUR, "2027-00001", DAY);
+        String bankReference = bank.transferToTown(ibanOf(neighbour), -HOUR, reference, DAY);
         upload(town, bank.statement(Style.USUAL));
-        assertThat(take(new Paid("a", BOUGHT, -HOUR, DAY, bankReference))).containsExactly("DUPLICATE");
+        assertThat(take(new Paid("a", reference, -HOUR, DAY, bankReference))).containsExactly("DUPLICATE");
     }
 
     @Test
     void aPaymentThatWasNotedByMistakeIsUndoneByOrder() {
-        town.refuses("NothingToUndo", town.budgetHolder(0), new PrepareUndo(BOUGHT));
-        take(new Paid("a", BOUGHT, -10 * HOUR, DAY, ""));
+        town.refuses("NothingToUndo", town.budgetHolder(0), new PrepareUndo(reference));
+        take(new Paid("a", reference, -10 * HOUR, DAY, ""));
         town.refuses("NothingToPay", town.budgetHolder(0), payAll());
-        town.carryOut(new PrepareUndo(BOUGHT));
+        town.carryOut(new PrepareUndo(NUMBER));
         town.carryOut(payAll());
         assertThat(take(new Paid("b", referenceOf(town), -10 * HOUR, DAY, ""))).containsExactly("NOTED");
     }
@@ -96,18 +100,33 @@ class ReportIntakeTest extends BooksOnBench {
     }
 
     @Test
+    void noReportOfALostInvoiceIsNotedOnTheOneThatTakesItsNumber() {
+        BooksOnBench lost = new BooksOnBench() {};
+        lost.found(Map.of());
+        assertThat(lost.purchase(4)).isEqualTo(bought);
+        String old = referenceOf(lost.town, 1);
+
+        assertThat(take(new Booked("a", old), new Paid("b", old, -4 * HOUR, DAY, "")))
+                .containsOnly("UNKNOWN_NUMBER");
+        assertThat(take(new Booked("c", NUMBER), new Paid("d", NUMBER, -4 * HOUR, DAY, "")))
+                .containsOnly("NUMBER_ALONE");
+        assertThat(region.query(new DuesOf(bought)).orElseThrow().clientWord())
+                .isEqualTo(new BookWord(false, Amount.of(0)));
+    }
+
+    @Test
     void whatDoesNotFitWaitsForAPersonWithoutFreeText() {
-        take(new Garbled("r-7"), new Refused("b", BOUGHT), new Booked("c", "Mevrouw Jansen, Dorpsstraat 1"));
+        take(new Garbled("r-7"), new Refused("b", reference), new Booked("c", "Mevrouw Jansen, Dorpsstraat 1"));
         assertThat(sheet(town).discrepancies())
                 .map(open -> open.found().outcome() + " " + open.found().reference())
-                .containsExactlyInAnyOrder("UNREADABLE r-7", "REFUSED " + BOUGHT, "UNKNOWN_NUMBER ");
+                .containsExactlyInAnyOrder("UNREADABLE r-7", "REFUSED " + reference, "UNKNOWN_NUMBER ");
     }
 
     @Test
     void aStatementIsTakenThoughTheSystemReportsItsPaymentMeanwhile() {
         MadeUpBank bank = new MadeUpBank(ibanOf(town), MadeUpBank.OPENING_CENTS);
         region.race().atEveryStep(race -> {
-            Paid report = new Paid("a", BOUGHT, -1, DAY, bank.transferToTown(ibanOf(neighbour), -1, "2027-00001", DAY));
+            Paid report = new Paid("a", reference, -1, DAY, bank.transferToTown(ibanOf(neighbour), -1, reference, DAY));
             byte[] statement = bank.statement(Style.USUAL);
 
             assertThat(race.run(() -> upload(town, statement), () -> take(report)))

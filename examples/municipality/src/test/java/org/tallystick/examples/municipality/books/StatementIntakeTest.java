@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,7 +53,9 @@ class StatementIntakeTest extends BooksOnBench {
     @Test
     void eachTransferGetsANamedOutcome() {
         InvoiceId sold = sale(10);
-        transfer(4 * HOUR, "Factuur 2027-00001, eerste deel");
+        transfer(
+                4 * HOUR,
+                "Factuur 2027-00001, eerste deel, " + referenceOf(town, 1).toLowerCase(Locale.ROOT));
         transfer(7 * HOUR, "factuur2027-00001");
         transfer(-HOUR, "2027-00001");
         transfer(6 * HOUR, "2027-00001");
@@ -74,8 +77,8 @@ class StatementIntakeTest extends BooksOnBench {
     @Test
     void aPartPaymentCountsOnceInAnyMessageAndAClosedDiscrepancyStaysClosed() {
         InvoiceId sold = sale(10);
-        transfer(HOUR, "2027-00001");
-        transfer(HOUR, "2027-00001");
+        transfer(HOUR, referenceOf(town, 1));
+        transfer(HOUR, referenceOf(town, 1));
         transfer(HOUR, "2027-00077");
         assertThat(upload(town, bank.notification(Style.numbered(0))))
                 .containsExactly(PART_PAYMENT, PART_PAYMENT, UNKNOWN_NUMBER);
@@ -127,6 +130,21 @@ class StatementIntakeTest extends BooksOnBench {
         assertThat(uploadStatement()).containsExactly(NETTED);
     }
 
+    /** A second region with the same genesis stands for the blocks that a recovery has dropped. */
+    @Test
+    void thePaymentOfALostInvoiceDoesNotPayTheOneThatTakesItsNumber() {
+        BooksOnBench lost = new BooksOnBench() {};
+        lost.found(Map.of());
+        InvoiceId sold = sale(10);
+        assertThat(lost.sale(4)).isEqualTo(sold);
+        transfer(4 * HOUR, "2027-00001 " + referenceOf(lost.town, 1));
+        transfer(4 * HOUR, "Factuur 2027-00001");
+        bank.transferToTown(NEW_IBAN, 10 * HOUR, "2027-00001", DAY);
+
+        assertThat(uploadStatement()).map(Enum::name).containsExactly("UNKNOWN_NUMBER", "NUMBER_ALONE", "NUMBER_ALONE");
+        assertThat(paidBy(town, sold)).isZero();
+    }
+
     @Test
     void aWrongFileIsRefusedWhole() {
         sale(1);
@@ -153,7 +171,7 @@ class StatementIntakeTest extends BooksOnBench {
     @Test
     void aCentOfTheSupplierDoesNotDoAwayWithItsCreditNote() {
         credit(purchase(10), 9);
-        transfer(1, "2027-00002");
+        transfer(1, referenceOf(town, 2));
         assertThat(uploadStatement()).containsExactly(PART_PAYMENT);
         town.refuses("NothingToPay", town.budgetHolder(0), payAll());
 

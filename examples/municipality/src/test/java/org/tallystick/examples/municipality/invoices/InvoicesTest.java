@@ -68,6 +68,7 @@ class InvoicesTest {
         InvoiceDocument invoice = at(deal.client()).document(id);
 
         assertThat(invoice.number()).isEqualTo("2027-00001");
+        assertThat(invoice.paymentReference()).matches("2027-00001-[0-9A-F]{6}");
         assertThat(invoice.dates())
                 .hasToString("Dates[issued=2027-03-01, due=2027-03-31, first=2027-02-01, last=2027-02-28]");
         assertThat(invoice.seller().name()).isEqualTo("Gemeente rivierstad");

@@ -54,6 +54,7 @@ public final class SampleInvoices {
         boolean isTaxed = category == Category.S;
         return new InvoiceDocument(
                 "2031-00007",
+                "2031-00007-7C2E55",
                 credits,
                 DATES,
                 SELLER,

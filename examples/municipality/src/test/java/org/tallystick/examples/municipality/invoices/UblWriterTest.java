@@ -84,6 +84,7 @@ class UblWriterTest {
         InvoiceDocument usual = SampleInvoices.invoice();
         return new InvoiceDocument(
                 usual.number(),
+                usual.paymentReference(),
                 usual.credits(),
                 usual.dates(),
                 usual.seller(),

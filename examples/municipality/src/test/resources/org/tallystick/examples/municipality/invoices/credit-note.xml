@@ -69,7 +69,7 @@
   </cac:AccountingCustomerParty>
   <cac:PaymentMeans>
     <cbc:PaymentMeansCode>58</cbc:PaymentMeansCode>
-    <cbc:PaymentID>2031-00007</cbc:PaymentID>
+    <cbc:PaymentID>2031-00007-7C2E55</cbc:PaymentID>
     <cac:PayeeFinancialAccount>
       <cbc:ID>NL02ABNA0123456789</cbc:ID>
     </cac:PayeeFinancialAccount>

@@ -65,7 +65,7 @@
   </cac:AccountingCustomerParty>
   <cac:PaymentMeans>
     <cbc:PaymentMeansCode>58</cbc:PaymentMeansCode>
-    <cbc:PaymentID>2031-00007</cbc:PaymentID>
+    <cbc:PaymentID>2031-00007-7C2E55</cbc:PaymentID>
     <cac:PayeeFinancialAccount>
       <cbc:ID>NL91ABNA0417164300</cbc:ID>
     </cac:PayeeFinancialAccount>

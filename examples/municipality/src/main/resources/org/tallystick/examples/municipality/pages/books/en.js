@@ -103,6 +103,8 @@ export default {
   'outcome.WRONG_ACCOUNT': 'The money went to another account than the payee’s. Call the bank now.',
   'outcome.PART_OF_STRANGER':
     'A part came from an unknown account. If the debtor sent it, book it in the financial system.',
+  'outcome.NUMBER_ALONE':
+    'This has the invoice’s number without its code. If it is for that invoice, book it in the financial system.',
   'outcome.ALREADY_PAID': 'This was paid in full before, so it may be paid twice. Arrange a refund.',
   'outcome.NETTED': 'This invoice was netted, and must not be paid by itself. Arrange a refund.',
   'outcome.RETURNED': 'The transfer came back. Check the account, then take the payment back.',

@@ -105,6 +105,8 @@ export default {
   'outcome.WRONG_ACCOUNT': 'Het geld ging naar een andere rekening dan die van de ontvanger. Bel nu de bank.',
   'outcome.PART_OF_STRANGER':
     'Een deel kwam van een onbekende rekening. Is het van de debiteur, boek het dan in het financiële systeem.',
+  'outcome.NUMBER_ALONE':
+    'Dit noemt het factuurnummer zonder de code. Is het voor die factuur, boek het dan in het financiële systeem.',
   'outcome.ALREADY_PAID': 'Dit was al voldaan en is dus misschien dubbel betaald. Regel een terugbetaling.',
   'outcome.NETTED': 'Deze factuur is verrekend en hoeft niet apart betaald. Regel een terugbetaling.',
   'outcome.RETURNED': 'De overboeking is teruggekomen. Controleer de rekening en herroep dan de betaling.',

@@ -55,7 +55,7 @@ export default {
   'sheet.toPay': 'To pay',
   'sheet.toCredit': 'Credited',
   'sheet.noVat': 'Why there is no VAT: {reason}',
-  'sheet.pay': 'Please pay by {due:day} into {iban} of {name}, and quote {number}.',
+  'sheet.pay': 'Please pay by {due:day} into {iban} of {name}, and quote {reference}.',
   'sheet.refund': 'This amount is set off against invoice {credits}, or paid back into {iban} of {name}.',
   'sheet.accepted':
     'Both parties have accepted these lines under the agreement. The proof is a file that comes with the ' +

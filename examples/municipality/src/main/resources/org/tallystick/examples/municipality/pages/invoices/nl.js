@@ -56,7 +56,7 @@ export default {
   'sheet.toPay': 'Te betalen',
   'sheet.toCredit': 'Gecrediteerd',
   'sheet.noVat': 'Waarom er geen btw is berekend: {reason}',
-  'sheet.pay': 'Betaal uiterlijk {due:day} op {iban} van {name}, onder vermelding van {number}.',
+  'sheet.pay': 'Betaal uiterlijk {due:day} op {iban} van {name}, onder vermelding van {reference}.',
   'sheet.refund': 'Dit bedrag wordt verrekend met factuur {credits}, of terugbetaald op {iban} van {name}.',
   'sheet.accepted':
     'Beide partijen hebben deze regels volgens de overeenkomst aanvaard. Het bewijs is een bestand bij de ' +

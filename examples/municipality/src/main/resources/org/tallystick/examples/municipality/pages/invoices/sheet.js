@@ -28,6 +28,7 @@ import { t } from './texts.js';
 /**
  * @typedef {object} InvoiceDocument
  * @property {string} number
+ * @property {string} paymentReference
  * @property {string} [credits] for a credit note, the number of its invoice
  * @property {{issued: string, due: string, first: string, last: string}} dates
  * @property {Trader} seller
@@ -126,8 +127,8 @@ function totals({ credits, tax, net, vat }) {
 }
 
 /** @param {InvoiceDocument} invoice */
-function payment({ number, credits = '', dates, seller, buyer }) {
+function payment({ paymentReference: reference, credits = '', dates, seller, buyer }) {
   const { name, iban } = credits ? buyer : seller;
-  const values = { number, credits, name, due: dates.due, iban: iban.replace(/.{4}(?=.)/g, '$&\u00a0') };
+  const values = { reference, credits, name, due: dates.due, iban: iban.replace(/.{4}(?=.)/g, '$&\u00a0') };
   return [el('p', t(credits ? 'sheet.refund' : 'sheet.pay', values)), el('p.soft', t('sheet.accepted'))];
 }
