@@ -36,6 +36,7 @@ public record TenantFiles(Path home) {
     private static final String ATTACHMENTS = "attachments";
     private static final String LOST = "lost";
     private static final String NOT_ALONE = "not-alone";
+    private static final String REMOVING = "removing";
     private static final String RESTORING = "restoring";
     private static final String RESTORED = "restored";
 
@@ -223,15 +224,24 @@ public record TenantFiles(Path home) {
 
     /** Removes all files of a closed tenant, in such an order that {@link #requireRemovable} passes after a kill at any step. */
     public void remove(TenantRecord tenant) throws IOException {
+        remove(tenant, () -> {});
+    }
+
+    /** The same for a test that crashes between two steps. */
+    void remove(TenantRecord tenant, Runnable betweenSteps) throws IOException {
         Path directory = of(tenant.name());
         overwriteRootKey(directory);
         requireNoLinkedDirectory(directory);
         deleteInSubdirectories(directory.resolve(STORE)); // while its witness still shows an absent volume
+        deleteAttachments(directory.resolve(ATTACHMENTS)); // while the vault does that for theirs
+        betweenSteps.run();
         FileTrees.delete(directory.resolve(STORE_WITNESS));
         FileTrees.delete(directory.resolve(VAULT));
+        betweenSteps.run();
         deleteInSubdirectories(directory);
         FileTrees.makeDirectory(drafts());
         FileTrees.write(removalNoteOf(tenant), ""); // only now, when a full disk has room again
+        betweenSteps.run();
         discardDraft(tenant);
         FileTrees.delete(directory);
     }
@@ -239,6 +249,19 @@ public record TenantFiles(Path home) {
     /** Ends a removal that the tenant's record has. */
     public void forgetRemoval(TenantRecord tenant) throws IOException {
         FileTrees.delete(removalNoteOf(tenant));
+    }
+
+    /** An empty file stays, so that the volume does not look absent. */
+    private static void deleteAttachments(Path attachments) throws IOException {
+        List<String> names = FileTrees.namesIn(attachments);
+        if (!names.isEmpty() && !names.contains(REMOVING)) {
+            FileTrees.write(attachments.resolve(REMOVING), "");
+        }
+        for (String name : names) {
+            if (!name.equals(REMOVING)) {
+                FileTrees.delete(attachments.resolve(name));
+            }
+        }
     }
 
     private static void deleteInSubdirectories(Path directory) throws IOException {

@@ -7,9 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.model.Hash;
 
 class TenantFilesTest {
@@ -43,6 +46,32 @@ class TenantFilesTest {
         files.discardDraft(DELFT);
         Files.createFile(mountPoint.resolve("lost"));
         files.requirePresent(DELFT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void afterAKillARemovalWaitsForAVolumeThatStillHasAttachments(int steps) throws IOException {
+        Path attachments = Files.createDirectories(files.of("delft").resolve("attachments"));
+        Files.writeString(attachments.resolve("data-1"), "sealed");
+        Files.writeString(attachments.resolveSibling(TenantFiles.VAULT), "key");
+        Files.writeString(attachments.resolveSibling("genesis.json"), "{}");
+        AtomicInteger left = new AtomicInteger(steps);
+        assertThatThrownBy(() -> files.remove(DELFT, () -> {
+                    if (left.decrementAndGet() == 0) {
+                        throw new IllegalStateException("killed");
+                    }
+                }))
+                .hasMessage("killed");
+
+        Path unmounted = Files.move(attachments, otherVolume.resolve("attachments"));
+        if (Files.exists(unmounted.resolve("data-1"))) {
+            assertThatThrownBy(() -> files.requireRemovable(DELFT)).hasMessageContaining("mount its volume");
+        }
+
+        Files.move(unmounted, attachments);
+        files.requireRemovable(DELFT);
+        files.remove(DELFT);
+        assertThat(files.of("delft")).doesNotExist();
     }
 
     @Test
