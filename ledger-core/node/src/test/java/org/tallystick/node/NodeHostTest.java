@@ -2,6 +2,7 @@ package org.tallystick.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -204,6 +205,30 @@ class NodeHostTest {
         us.host.restore("ede", backup);
         assertThat(us.running("ede").head().height()).isEqualTo(saved);
         assertThat(us.write("ede")).isGreaterThan(saved);
+    }
+
+    @Test
+    void aTenantWhoseStoreHasAVolumeOfItsOwnIsRestored() throws IOException {
+        Path memory = Path.of("/dev/shm");
+        assumeTrue(Files.isWritable(memory) && memory.toFile().getUsableSpace() > 512 << 20, "needs a second volume");
+        us.foundAlone("zwolle", template);
+        Path backup = directory.resolve("backup of zwolle");
+        us.running("zwolle").operations().backup(backup).join();
+        us.host.suspend("zwolle");
+        Path store = us.directoryOf("zwolle").resolve("store");
+        Path aside = Files.move(store, directory.resolve("store of zwolle"));
+        Path volume = Files.createTempDirectory(memory, "store");
+        try {
+            Files.createSymbolicLink(store, volume);
+
+            us.host.restore("zwolle", backup);
+
+            assertThat(volume.resolve("db/CURRENT")).exists();
+        } finally {
+            FileTrees.delete(volume);
+            Files.deleteIfExists(store);
+            Files.move(aside, store);
+        }
     }
 
     @Test

@@ -110,10 +110,11 @@ public record TenantFiles(Path home) {
         if (Files.exists(draftOf(tenant))) {
             FileTrees.rename(draftOf(tenant), directory);
         }
-        FileTrees.delete(directory.resolve(RESTORING));
-        Path restored = directory.resolve(RESTORED);
+        Path store = directory.resolve(STORE);
+        FileTrees.delete(store.resolve(RESTORING));
+        Path restored = store.resolve(RESTORED);
         for (String part : FileTrees.namesIn(restored)) {
-            Path target = FileTrees.makeDirectory(directory.resolve(STORE)).resolve(part);
+            Path target = store.resolve(part);
             FileTrees.delete(target);
             FileTrees.rename(restored.resolve(part), target);
         }
@@ -148,7 +149,8 @@ public record TenantFiles(Path home) {
      * blocks of its later votes.
      */
     public static void prepareRestore(Path directory, Path backup, Genesis genesis) throws IOException {
-        Path work = directory.resolve(RESTORING);
+        Path store = FileTrees.makeDirectory(directory.resolve(STORE)); // no rename crosses the edge of its volume
+        Path work = store.resolve(RESTORING);
         FileTrees.delete(work);
         try {
             LedgerStores.restore(backup, RocksDbStorage.at(work), genesis);
@@ -158,7 +160,7 @@ public record TenantFiles(Path home) {
                     FileTrees.delete(work.resolve(part));
                 }
             }
-            FileTrees.rename(work, directory.resolve(RESTORED));
+            FileTrees.rename(work, store.resolve(RESTORED));
         } finally {
             FileTrees.delete(work);
         }
