@@ -11,8 +11,10 @@ main=org.tallystick.benchmarks.Bench
 fast=$target/fast # a copy of the jars that starts faster, and an archive of the classes that a node loads
 archive=$fast/node.jsa
 
+# Java 25 reports errors at each start if native access differs between the archive and the run.
 dump_archive() {
     "$java" -Xshare:dump -Xmx256m -XX:+UseSerialGC -XX:SharedClassListFile="$1" -XX:SharedArchiveFile="$archive" \
+        --enable-native-access=ALL-UNNAMED \
         -XX:ErrorFile="$fast/crash.log" -XX:-CreateCoredumpOnCrash -cp "$fast/*" >/dev/null 2>&1
 }
 
