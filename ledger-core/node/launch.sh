@@ -47,9 +47,10 @@ fi
 
 # Standard output is for the result alone, so the JVM's own messages go to standard error.
 # An exit at a full heap has the code of a wrong passphrase, after which systemd gives up. So not even JAVA_OPTS can ask for it.
+# From Java 24 on, the JVM warns that protobuf uses sun.misc.Unsafe. A property allows it, since Java 17 rejects the option.
 set -f
 exec "$java" $tuning -XX:+DisplayVMOutputToStderr -Xlog:disable -Xlog:all=warning:stderr \
-    --enable-native-access=ALL-UNNAMED -Dorg.slf4j.simpleLogger.showDateTime=true \
+    --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow -Dorg.slf4j.simpleLogger.showDateTime=true \
     -Dorg.slf4j.simpleLogger.dateTimeFormat="yyyy-MM-dd'T'HH:mm:ssXXX" -Dorg.slf4j.simpleLogger.showShortLogName=true \
     ${JAVA_OPTS:-} -XX:-ExitOnOutOfMemoryError \
     -cp "$classpath${TALLYSTICK_CLASSPATH:+:$TALLYSTICK_CLASSPATH}" org.tallystick.node.cli.Tallystick "$@"
