@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -27,6 +28,13 @@ record BookReferences(Hash chainId, Party own) {
     private static final String NUMBER = "(2\\d{3})-(\\d{5,9})(?:-(\\p{XDigit}{" + Invoices.CODE_DIGITS + "}))?";
     private static final Pattern NUMBER_IN_TEXT = Pattern.compile("(?<!\\d)" + NUMBER + "(?!\\d)");
     private static final Pattern INVOICE = Pattern.compile("(?:([^:]{1,84}):)?" + NUMBER);
+    private static final String GAP = "[\\s-]{0,3}";
+    private static final Pattern BROKEN_REFERENCE = Pattern.compile(
+            "2" + GAP + "0(?:" + GAP + "\\d){7}(?:" + GAP + "\\p{XDigit}){" + Invoices.CODE_DIGITS + "}");
+
+    /** Anyone can send a text, and each place that may be a reference costs a query. */
+    private static final int MAX_PLACES = 50;
+
     private static final Pattern FILE = Pattern.compile("(?i)\\bTF([0-9A-F]{24})\\b");
     private static final int FILE_DIGITS = 24;
     private static final int DEBT_DIGITS = 8;
@@ -133,6 +141,27 @@ record BookReferences(Hash chainId, Party own) {
                         found.group(3) == null ? 0 : Integer.parseInt(found.group(3))))
                 .distinct()
                 .toList();
+    }
+
+    /**
+     * Puts payment references together again that a bank has broken over lines, or whose hyphens it has dropped. Only the code of a
+     * known invoice tells them from other digits.
+     */
+    static String withWholeReferences(String text, Predicate<PrintedNumber> isKnown) {
+        StringBuilder whole = new StringBuilder();
+        Matcher place = BROKEN_REFERENCE.matcher(text);
+        int copied = 0;
+        int from = 0;
+        for (int tried = 0; tried < MAX_PLACES && place.find(from); tried++) {
+            String reference = place.group().replaceAll(GAP, "").replaceFirst("(.{4})(.{5})(.*)", " $1-$2-$3 ");
+            from = place.start() + 1;
+            if (isKnown.test(numbersIn(reference).get(0))) {
+                whole.append(text, copied, place.start()).append(reference);
+                copied = place.end();
+                from = copied;
+            }
+        }
+        return whole.append(text, copied, text.length()).toString();
     }
 
     /** A number that also stands with a code counts only with it. */

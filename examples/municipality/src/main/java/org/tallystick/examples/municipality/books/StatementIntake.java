@@ -78,8 +78,8 @@ final class StatementIntake {
         String references = String.join(" ", transfer.references());
         List<TransferNumber> ours = books.references().transfersIn(references);
         ours = ours.isEmpty() ? books.references().transfersIn(transfer.text()) : ours;
-        List<PrintedNumber> numbers = BookReferences.numbersIn(transfer.text());
-        numbers = numbers.isEmpty() ? BookReferences.numbersIn(references) : numbers;
+        List<PrintedNumber> numbers = numbersIn(transfer.text());
+        numbers = numbers.isEmpty() ? numbersIn(references) : numbers;
         Optional<String> file = BookReferences.orderIn(references);
         if (!ours.isEmpty()) {
             keep(transfer, ofSettlement(transfer, ours));
@@ -88,6 +88,14 @@ final class StatementIntake {
         } else if (!numbers.isEmpty()) {
             keep(transfer, ofInvoices(transfer, numbers));
         }
+    }
+
+    private List<PrintedNumber> numbersIn(String text) {
+        return BookReferences.numbersIn(BookReferences.withWholeReferences(text, this::isKnown));
+    }
+
+    private boolean isKnown(PrintedNumber named) {
+        return books.numbered(named.year(), named.number()).stream().anyMatch(named::fits);
     }
 
     private void keep(BankTransfer transfer, Match match) {

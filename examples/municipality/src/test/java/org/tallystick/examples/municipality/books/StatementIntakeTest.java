@@ -146,6 +146,21 @@ class StatementIntakeTest extends BooksOnBench {
     }
 
     @Test
+    void aPaymentReferenceCountsWhereverABankBreaksItAndWithoutItsHyphens() {
+        InvoiceId sold = sale(30);
+        String reference = referenceOf(town, 1).replaceFirst(".*:", "");
+        for (int place = 1; place < reference.length(); place++) {
+            transfer(HOUR, "Factuur " + reference.substring(0, place) + " " + reference.substring(place));
+        }
+        transfer(HOUR, "20270305 " + reference.replace("-", "").toLowerCase(Locale.ROOT));
+        transfer(HOUR, reference.replace('-', ' '));
+        transfer(HOUR, "Klant 202700001270305");
+
+        assertThat(uploadStatement()).containsOnly(PART_PAYMENT).hasSize(18);
+        assertThat(paidBy(town, sold)).isEqualTo(18 * HOUR);
+    }
+
+    @Test
     void aWrongFileIsRefusedWhole() {
         sale(1);
         transfer(HOUR, "2027-00001");
