@@ -108,6 +108,12 @@ final class TenantArrivals implements HostLink.Handler {
             if (knownGeneration(sent) >= sent.generation()) {
                 return Answer.of(Verdict.ACCEPTED, ""); // an earlier answer was lost
             }
+            if (register()
+                    .of(sent.chain())
+                    .filter(known -> known.stage().hasFiles())
+                    .isEmpty()) {
+                tenants.files().discardDraft(sent); // of a killed attempt; after a refusal no erasure would reach it
+            }
             Optional<String> obstacle = obstacleTo(request, promisedToOthers);
             if (obstacle.isPresent()) {
                 return Answer.of(Verdict.REFUSED, obstacle.get());

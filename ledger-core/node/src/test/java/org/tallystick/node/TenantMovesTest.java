@@ -23,6 +23,8 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.node.internal.SettingsFile;
 import org.tallystick.node.internal.tenant.HostConnection.Answer;
+import org.tallystick.node.internal.tenant.HostConnection.Kind;
+import org.tallystick.node.internal.tenant.HostConnection.Request;
 import org.tallystick.node.internal.tenant.HostConnection.Verdict;
 import org.tallystick.node.internal.tenant.HostLink;
 import org.tallystick.node.internal.tenant.HostRef;
@@ -208,6 +210,26 @@ class TenantMovesTest {
         settle();
 
         assertThat(tenant().stage()).isEqualTo(Stage.AWAY);
+    }
+
+    @Test
+    void aReceiverThatRefusesKeepsNothingOfAnArrivalThatAKillBrokeOff() throws IOException {
+        receiver("other");
+        TenantRecord namesake =
+                new TenantRecord(Hash.ofWords(1, 0, 0, 0), NAME, Stage.LEAVING, 1, register.self(), true);
+        Path draft = moves.tenants().files().newDraft(namesake);
+        Files.writeString(draft.resolve("vault"), "key");
+        register.close();
+        Files.writeString(directory.resolve("register/" + "f".repeat(64) + ".json"), "damaged");
+        register = TenantRegister.open(directory.resolve("register"), "");
+        Tenants restarted = new Tenants(settings, register, /* resources= */ null);
+        restarted.files().prepare(register);
+
+        Answer answer = new TenantArrivals(restarted, Optional::empty)
+                .answer(new Request(Kind.HAND_OVER, namesake, 0, Set.of()), /* connection= */ null);
+
+        assertThat(answer.verdict()).isEqualTo(Verdict.REFUSED);
+        assertThat(draft).doesNotExist();
     }
 
     private void settle() throws IOException {
