@@ -152,6 +152,7 @@ final class Tenants {
         }
         if (shouldRun && !closing) {
             open(slot, tenant);
+            files.forgetLoss(tenant);
         }
     }
 

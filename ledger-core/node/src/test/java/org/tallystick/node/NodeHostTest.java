@@ -232,6 +232,21 @@ class NodeHostTest {
     }
 
     @Test
+    void aLossThatIsOverDoesNotExcuseAVolumeThatIsAbsentLater() throws IOException {
+        us.foundAlone("medemblik", template);
+        us.host.suspend("medemblik");
+        Files.createFile(us.directoryOf("medemblik").resolve("lost"));
+        us.host.resume("medemblik");
+        us.host.suspend("medemblik");
+        Path store = us.directoryOf("medemblik").resolve("store");
+        Path volume = Files.move(store, directory.resolve("store of medemblik"));
+
+        assertThatThrownBy(() -> us.host.destroy("medemblik")).hasMessageContaining("mount its volume");
+
+        Files.move(volume, store);
+    }
+
+    @Test
     void aDestroyedLedgerIsNeverFoundedAgainAlsoAfterAKillInTheMiddle() throws IOException {
         us.foundAlone("goes", template);
         Path vault = Files.writeString(us.directoryOf("goes").resolve("vault"), "root key");

@@ -212,6 +212,11 @@ public record TenantFiles(Path home) {
         }
     }
 
+    /** For a tenant that has opened, and so is whole. A volume that is absent later may only be unmounted. */
+    public void forgetLoss(TenantRecord tenant) throws IOException {
+        FileTrees.delete(of(tenant.name()).resolve(LOST));
+    }
+
     private static LedgerException absence(Path part, Path directory) {
         return new LedgerException(part + " is absent or empty; mount its volume."
                 + " If its files are gone for good, say so with an empty file " + directory.resolve(LOST));
