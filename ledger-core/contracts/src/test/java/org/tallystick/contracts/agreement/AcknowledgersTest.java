@@ -76,6 +76,14 @@ class AcknowledgersTest extends WorkBench {
     }
 
     @Test
+    void aClientThatNeverSignedAsAMemberIsBoundThroughItsClerk() throws ContractRevert {
+        bench.decide(asGuest, new RemoveOrganisation("delft"));
+        bench.call(service, new AcknowledgeWork(List.of(work)));
+
+        assertSilenceGoesOn();
+    }
+
+    @Test
     void silenceEndsAlsoWithTheMemberThatActsForTheClient() throws ContractRevert {
         acknowledgeAndRemove(bench.grant(service, Agreement.CLERK, "delft"), "leiden");
 

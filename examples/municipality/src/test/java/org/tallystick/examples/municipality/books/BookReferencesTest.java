@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contracts.agreement.InvoiceRecords.SettlementPlan;
 import org.tallystick.contracts.agreement.InvoiceRecords.SettlementRow;
@@ -56,6 +57,17 @@ class BookReferencesTest {
     void aDateOrALongerNumberIsNoInvoice() {
         assertThat(BookReferences.numbersIn("2027-03-05 12027-00001 nr.2027-00002"))
                 .containsExactly(new PrintedNumber(2027, 2, ""));
+    }
+
+    @Test
+    void aTextFullOfPossibleReferencesCostsFiftyLookupsAndStaysAsItIs() {
+        String text = "20".repeat(1_000);
+        AtomicInteger lookups = new AtomicInteger();
+
+        String whole = BookReferences.withWholeReferences(text, unknown -> lookups.incrementAndGet() < 0);
+
+        assertThat(whole).isEqualTo(text);
+        assertThat(lookups).hasValue(50);
     }
 
     @Test
