@@ -51,6 +51,7 @@ public final class ApplicationService implements LedgerService, WebApplication {
     private final Blueprint blueprint;
     private final OperationDispatcher dispatcher;
     private final List<Chore> chores = new ArrayList<>();
+    private final SeparateChores<Hash> orderChores;
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private final ThreadPoolExecutor workers;
@@ -67,6 +68,8 @@ public final class ApplicationService implements LedgerService, WebApplication {
         this.dispatcher = new OperationDispatcher(kit, blueprint::hasStaffRole, blueprint::isRegular, workers);
         this.lanes = new CallerLanes(workers, WORKERS_FOR_A_KEY);
         this.documentLane = new CallerLanes(workers, WORKERS_FOR_DOCUMENTS);
+        OrderRunner runner = new OrderRunner(kit, kit.ordersOf(kit.organisation()));
+        this.orderChores = new SeparateChores<>(order -> runner.choreOf(order, PAUSE), System::nanoTime);
     }
 
     /** Has an application define itself, and adds it to a node that is not open yet. */
@@ -98,8 +101,10 @@ public final class ApplicationService implements LedgerService, WebApplication {
     }
 
     private void plan() {
-        Chore runner =
-                addChore("carry out orders", PAUSE, new OrderRunner(kit, kit.ordersOf(kit.organisation()))::turn);
+        Chore runner = addChore(
+                "carry out orders",
+                PAUSE,
+                () -> orderChores.turn(kit.ordersOf(kit.organisation()).followed()));
         new BuiltInOperations(kit, blueprint, runner::wake).register();
         blueprint.seal();
         chores.add(new Chore("follow erasures", PAUSE, () -> {
@@ -203,7 +208,8 @@ public final class ApplicationService implements LedgerService, WebApplication {
         Stream<String> building = kit.indexes().stream()
                 .filter(index -> index.behind() > 0)
                 .map(index -> "The index of dossiers is being built; " + index.behind() + " changes are left.");
-        Stream<String> failing = chores.stream().flatMap(chore -> chore.warning().stream());
+        Stream<String> failing = Stream.concat(
+                chores.stream().flatMap(chore -> chore.warning().stream()), orderChores.warnings().stream());
         return Stream.of(failing, building, kit.lists().warning().stream(), blueprint.presentWarnings().stream())
                 .flatMap(Function.identity())
                 .toList();

@@ -1,5 +1,6 @@
 package org.tallystick.application.internal;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -25,21 +26,9 @@ record OrderRunner(RunningKit kit, OrderStore orders) {
     /** A small order waits for at most this many steps of a large one. */
     private static final int STEPS_PER_TURN = 1_000;
 
-    /** Gives each order a turn. An order that fails does not hold up the others; the first fault is thrown at the end. */
-    boolean turn() {
-        boolean hasMoved = false;
-        Optional<RuntimeException> fault = Optional.empty();
-        for (Hash order : orders.followed()) {
-            try {
-                hasMoved |= advance(order);
-            } catch (RuntimeException e) {
-                fault = fault.or(() -> Optional.of(e));
-            }
-        }
-        if (fault.isPresent() && !hasMoved) {
-            throw fault.get();
-        }
-        return hasMoved;
+    /** The work for one order, which health names by its id if it fails. */
+    Chore choreOf(Hash order, Duration pause) {
+        return new Chore("carry out the order " + order, pause, () -> advance(order));
     }
 
     private boolean advance(Hash order) {

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -18,6 +20,7 @@ import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.application.KitFixture;
 import org.tallystick.application.KitOperations.ShowOrder;
+import org.tallystick.application.Operation;
 import org.tallystick.application.Operation.Write;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.Note;
@@ -28,7 +31,10 @@ import org.tallystick.model.Hash;
 /** What can happen between the preparation of an erasure and the end of its call-off period. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WaitingOrdersTest {
-    private static final OrderKind ERASING = OrderKind.of("erase", "officer");
+    private final Set<Hash> unclosable = ConcurrentHashMap.newKeySet();
+    private final OrderKind erasing = OrderKind.of("erase", "officer")
+            .onEnded((order, clerk) ->
+                    Operation.require(!unclosable.contains(order.summary().order()), "Unclosable"));
 
     private RunningKit kit;
     private KitFixture fixture;
@@ -54,7 +60,7 @@ class WaitingOrdersTest {
             kit = (RunningKit) ward.kit();
             Access officer = Access.staff("officer");
             ward.keep(Kind.of(Patient.class));
-            ward.order(ERASING);
+            ward.order(erasing);
             ward.oversight("officer", "auditor");
             ward.write(
                     AdmitPatient.class,
@@ -69,7 +75,7 @@ class WaitingOrdersTest {
             ward.write(
                     ErasePatient.class,
                     officer,
-                    (write, request) -> request.prepare(ERASING, kit.dossiers().erasure(List.of(write.id()))));
+                    (write, request) -> request.prepare(erasing, kit.dossiers().erasure(List.of(write.id()))));
         }
     }
 
@@ -116,6 +122,21 @@ class WaitingOrdersTest {
 
         assertThatThrownBy(() -> bram.approve(order)).hasMessage("signer-withdrawn");
         assertThatThrownBy(() -> new OrderRunner(kit, orders).runSteps(read)).hasMessage("SignerWithdrawn");
+    }
+
+    @Test
+    void healthNamesEachOrderThatCannotGoOn() {
+        Hash first = anna.prepare(new ErasePatient(anna.call(new AdmitPatient())));
+        Hash second = anna.prepare(new ErasePatient(anna.call(new AdmitPatient())));
+        unclosable.addAll(List.of(first, second));
+
+        bram.reject(first);
+        bram.reject(second);
+
+        KitFixture.await("both orders in health", () -> {
+            String warnings = fixture.ledger(0).health().toString();
+            return warnings.contains(first + ": Unclosable") && warnings.contains(second + ": Unclosable");
+        });
     }
 
     @Test
