@@ -1,6 +1,8 @@
 package org.tallystick.application;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.RevertedException;
 import org.tallystick.application.Dossiers.Edit;
@@ -17,6 +19,27 @@ import org.tallystick.gateway.WebApplication.OperationRejectedException;
 public interface Clerk {
     /** The most calls that {@link #callTogether} takes. */
     int MAX_TOGETHER = BatchContract.MAX_CALLS - 2;
+
+    /**
+     * Does a task's work for each thing in turn, so that a thing which keeps failing holds up no other. The first fault is thrown at
+     * the end, and the node's health then names it. Once the thread is interrupted, a fault ends the work at once.
+     */
+    static <T> void forEach(List<T> things, Consumer<? super T> work) {
+        Optional<RuntimeException> first = Optional.empty();
+        for (T thing : things) {
+            try {
+                work.accept(thing);
+            } catch (RuntimeException e) {
+                if (Thread.currentThread().isInterrupted()) {
+                    throw e;
+                }
+                first = first.or(() -> Optional.of(e));
+            }
+        }
+        if (first.isPresent()) {
+            throw first.get();
+        }
+    }
 
     /** Makes a call, and returns its answer. */
     <R> R call(Call<R> call);

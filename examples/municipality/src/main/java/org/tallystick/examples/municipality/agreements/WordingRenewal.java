@@ -15,19 +15,21 @@ record WordingRenewal(Organisation organisation, Agreements agreements) {
     private static final int AFTER_YEARS = 2;
 
     void run(Clerk clerk) {
-        for (TermsId id : agreements.versionsOf(organisation.party(), " and state = 'SIGNED'")) {
-            Hash commitment = agreements
-                    .version(id.agreement(), id.version())
-                    .orElseThrow()
-                    .terms()
-                    .wording();
-            organisation
-                    .dossiers()
-                    .find(Wordings.dossierOf(id.agreement(), commitment, organisation.id()), Wording.class)
-                    .filter(copy -> isDue(
-                            Town.day(copy.at()), agreements.row(id.agreement()).lastDay(), organisation.today()))
-                    .ifPresent(copy -> clerk.file(copy.revise(copy.value())));
-        }
+        Clerk.forEach(agreements.versionsOf(organisation.party(), " and state = 'SIGNED'"), id -> renew(id, clerk));
+    }
+
+    private void renew(TermsId id, Clerk clerk) {
+        Hash commitment = agreements
+                .version(id.agreement(), id.version())
+                .orElseThrow()
+                .terms()
+                .wording();
+        organisation
+                .dossiers()
+                .find(Wordings.dossierOf(id.agreement(), commitment, organisation.id()), Wording.class)
+                .filter(copy -> isDue(
+                        Town.day(copy.at()), agreements.row(id.agreement()).lastDay(), organisation.today()))
+                .ifPresent(copy -> clerk.file(copy.revise(copy.value())));
     }
 
     /** The last copy is filed at least two calendar years after the end, since the last invoice can be of the year between. */

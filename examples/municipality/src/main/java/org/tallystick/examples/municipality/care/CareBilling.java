@@ -256,13 +256,13 @@ public final class CareBilling {
 
     /** Takes cases that need no more billing off the office's list. After a credit, the office closes them again. */
     void fileAway(Clerk clerk) {
-        for (KeptCase kept : cases.with(CareCase.BY_PHASE, Phase.CLOSED)) {
+        Clerk.forEach(cases.with(CareCase.BY_PHASE, Phase.CLOSED), kept -> {
             CareCase care = kept.now();
             Billing billing = billed.of(care);
             if (!billing.isUnderWay() && billing.quarters() == care.log().counted()) {
                 kept.save(care.in(Phase.DONE), clerk);
             }
-        }
+        });
     }
 
     List<ReceivedBill> received() {

@@ -1,8 +1,5 @@
 package org.tallystick.examples.municipality.polls;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Consumer;
 import org.tallystick.application.Clerk;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.contracts.poll.Poll;
@@ -14,35 +11,23 @@ import org.tallystick.model.Hash;
 record PollUpkeep(PollStore store) {
     /** Waits for the trustees' consent, since the rows stay for good. After a failure it goes on where the ledger is. */
     void listCredentials(Clerk clerk) {
-        forEachSeed(poll -> store.head(poll)
-                .filter(head -> head.phase() == Phase.CEREMONY || head.phase() == Phase.KEYED)
-                .filter(head -> head.listed() < store.terms(poll).credentials().size())
-                .ifPresent(head -> store.codes(poll).registrar().calls().stream()
-                        .skip(head.listed() / Poll.BATCH_SIZE)
-                        .forEachOrdered(clerk::call)));
+        Clerk.forEach(
+                store.seeds().polls(),
+                poll -> store.head(poll)
+                        .filter(head -> head.phase() == Phase.CEREMONY || head.phase() == Phase.KEYED)
+                        .filter(head ->
+                                head.listed() < store.terms(poll).credentials().size())
+                        .ifPresent(head -> store.codes(poll).registrar().calls().stream()
+                                .skip(head.listed() / Poll.BATCH_SIZE)
+                                .forEachOrdered(clerk::call)));
     }
 
     void destroySeeds(Clerk clerk) {
-        forEachSeed(poll -> {
+        Clerk.forEach(store.seeds().polls(), poll -> {
             if (!isNeeded(poll)) {
                 store.seeds().destroy(poll, () -> report(poll, clerk));
             }
         });
-    }
-
-    /** One poll's fault must not hold up the others. The first is thrown at the end, so that the node's health names it. */
-    private void forEachSeed(Consumer<String> work) {
-        List<RuntimeException> faults = new ArrayList<>();
-        for (String poll : store.seeds().polls()) {
-            try {
-                work.accept(poll);
-            } catch (RuntimeException e) {
-                faults.add(e);
-            }
-        }
-        if (!faults.isEmpty()) {
-            throw faults.get(0);
-        }
     }
 
     /**

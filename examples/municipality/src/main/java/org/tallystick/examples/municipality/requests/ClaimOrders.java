@@ -128,9 +128,11 @@ final class ClaimOrders {
     void closeSettled(Clerk clerk) {
         Map<Bill, Hash> orders = openOrders();
         Instant old = town.kit().now().minus(entering.openFor());
-        open().filter(claim ->
-                        claim.at().isBefore(old) && !isWaiting(claim.value().bill(), orders))
-                .forEach(claim -> close(claim, clerk));
+        Clerk.forEach(open().toList(), claim -> {
+            if (claim.at().isBefore(old) && !isWaiting(claim.value().bill(), orders)) {
+                close(claim, clerk);
+            }
+        });
     }
 
     /** Does so at once for one household, also with an entered bill whose order still waits. */

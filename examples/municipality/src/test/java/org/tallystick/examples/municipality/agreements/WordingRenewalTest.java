@@ -1,9 +1,15 @@
 package org.tallystick.examples.municipality.agreements;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.lang.reflect.Proxy;
 import java.time.LocalDate;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.tallystick.application.Clerk;
+import org.tallystick.application.Operation;
 import org.tallystick.examples.municipality.BenchOrganisation;
 import org.tallystick.examples.municipality.BenchRegion;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
@@ -25,6 +31,29 @@ class WordingRenewalTest {
 
         assertThat(new Agreements(gouda.organisation()).get(offer.agreement()).wording())
                 .isEqualTo(offer.wording());
+    }
+
+    @Test
+    void aWordingThatCannotBeFiledHoldsUpNoOther() {
+        BenchRegion region = new BenchRegion();
+        BenchOrganisation gouda = BenchTerms.member(region, "gouda");
+        for (String name : List.of("delft", "leiden")) {
+            BenchOrganisation client = BenchTerms.member(region, name);
+            TermsBuilder form = BenchTerms.between(client, gouda).term(region.today(), LocalDate.of(2036, 12, 31));
+            BenchTerms.agree(form.rate("Adviser", 8_500).build(), client, gouda);
+        }
+        region.advanceTo(region.today().plusYears(2));
+        AtomicInteger attempts = new AtomicInteger();
+        Clerk refusing = (Clerk) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Clerk.class}, (self, method, arguments) -> {
+                    attempts.incrementAndGet();
+                    throw Operation.refusal("AwaitsErasure");
+                });
+        WordingRenewal renewal = new WordingRenewal(gouda.organisation(), new Agreements(gouda.organisation()));
+
+        assertThatThrownBy(() -> renewal.run(refusing)).hasMessage("AwaitsErasure");
+
+        assertThat(attempts).hasValue(2);
     }
 
     @Test
