@@ -9,6 +9,7 @@ import java.nio.file.StandardCopyOption;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -18,6 +19,7 @@ import org.tallystick.application.Club.AcceptVendors;
 import org.tallystick.application.Club.RegisterVendor;
 import org.tallystick.application.Club.Vendor;
 import org.tallystick.application.Dossiers.Version;
+import org.tallystick.contract.attachments.AttachmentRecords.Erase;
 import org.tallystick.model.Hash;
 import org.tallystick.projection.SqlProjection;
 
@@ -78,6 +80,46 @@ class DossierIndexTest {
             fixture.start(0);
 
             club.asTask((kit, clerk) -> assertThat(drafts(kit)).hasSize(1));
+        }
+    }
+
+    @Test
+    void aVersionThatNoHolderHasIsNamedAndItsErasureLetsTheIndexGoOn(@TempDir Path directory) throws IOException {
+        try (KitFixture fixture = new KitFixture(directory.resolve("club"), this::newClub, "club")) {
+            fixture.open(UnaryOperator.identity());
+            fixture.stranger(0).call(new RegisterVendor("Bakker"));
+            Path file =
+                    onlyAttachmentIn(directory.resolve("club").resolve("club").resolve("attachments"));
+            fixture.stranger(0).call(new RegisterVendor("Slager"));
+            List<Version<Vendor>> filed = new ArrayList<>();
+            club.asTask((kit, clerk) -> filed.addAll(drafts(kit)));
+            Version<Vendor> lost = filed.get(0);
+            fixture.stop(0);
+            byte[] damaged = Files.readAllBytes(file);
+            damaged[damaged.length - 1] ^= 1;
+            Files.write(file, damaged);
+
+            fixture.database(place -> SqlProjection.embedded(directory.resolve("empty database")))
+                    .start(0);
+            KitFixture.await(
+                    "the lost version in health",
+                    () -> fixture.ledger(0)
+                            .health()
+                            .toString()
+                            .contains("dossier " + lost.id() + ", which is the attachment " + lost.commitment()));
+            fixture.decide(List.of(new Erase(List.of(lost.commitment()))));
+
+            club.asTask((kit, clerk) -> assertThat(drafts(kit)).containsExactly(filed.get(1)));
+        }
+    }
+
+    private static Path onlyAttachmentIn(Path store) throws IOException {
+        try (Stream<Path> files = Files.list(store)) {
+            List<Path> attachments = files.filter(
+                            file -> file.getFileName().toString().startsWith("data-"))
+                    .toList();
+            assertThat(attachments).hasSize(1);
+            return attachments.get(0);
         }
     }
 

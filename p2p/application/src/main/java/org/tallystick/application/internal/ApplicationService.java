@@ -210,7 +210,13 @@ public final class ApplicationService implements LedgerService, WebApplication {
                 .map(index -> "The index of dossiers is being built; " + index.behind() + " changes are left.");
         Stream<String> failing = Stream.concat(
                 chores.stream().flatMap(chore -> chore.warning().stream()), orderChores.warnings().stream());
-        return Stream.of(failing, building, kit.lists().warning().stream(), blueprint.presentWarnings().stream())
+        Stream<String> waiting = kit.indexes().stream().flatMap(index -> index.warning().stream());
+        return Stream.of(
+                        failing,
+                        waiting,
+                        building,
+                        kit.lists().warning().stream(),
+                        blueprint.presentWarnings().stream())
                 .flatMap(Function.identity())
                 .toList();
     }

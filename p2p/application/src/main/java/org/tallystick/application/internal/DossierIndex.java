@@ -47,6 +47,7 @@ final class DossierIndex {
     private long crashesAtCursor; // guarded by advancing; a crash during a batch must not get into its witness
     private volatile boolean hasTables;
     private volatile long behind;
+    private volatile Optional<VersionStatus> undelivered = Optional.empty();
     private volatile long lastReached = -1; // below 0 until the first look, and after a failure
 
     DossierIndex(String organisation, ServiceLink link, Catalogue catalogue, VersionReader reader, SqlLists lists) {
@@ -65,6 +66,20 @@ final class DossierIndex {
     /** How many changes were left at the last look. */
     long behind() {
         return behind;
+    }
+
+    /**
+     * For the node's health. The index never goes on without a version that is kept: a holder may only be away, and a gap would let a
+     * unique value be taken twice, or an erasure overlook a dossier. Callers are not told which version it is.
+     */
+    Optional<String> warning() {
+        return undelivered.map(status ->
+                ("Searches wait for version %d of dossier %s, which is the attachment %s. Bring back one of its"
+                                + " holders. If no holder has it any more, have the governors erase that attachment.")
+                        .formatted(
+                                status.id().number(),
+                                status.id().dossier().id(),
+                                status.stored().commitment()));
     }
 
     /** Whether the last look found the cursor at a change. It asks no database; a request always does, and so notices a restore. */
@@ -95,6 +110,7 @@ final class DossierIndex {
             long reached = cursor.change() >= wanted ? cursor.change() : indexBatch(cursor);
             behind = Math.max(0, wanted - reached);
             lastReached = reached;
+            undelivered = Optional.empty();
             return reached;
         } catch (SQLException e) {
             throw lost(e);
@@ -194,6 +210,9 @@ final class DossierIndex {
         } catch (MalformedException e) {
             LOG.warn("{} is left out of the index: {}", status.id(), e.getMessage());
             return Optional.empty();
+        } catch (LedgerBusyException e) {
+            undelivered = Optional.of(status);
+            throw e;
         }
     }
 
