@@ -120,6 +120,15 @@ async function comeBack(code) {
 }
 
 /**
+ * A move that is repeated after it has worked finds no seal, and changes nothing.
+ * @param {string} recoveryCode
+ */
+async function letterOf(recoveryCode) {
+  const { sealedLetter } = await standingOf(recoveryCode);
+  return sealedLetter ? openLetter(sealedLetter, recoveryCode) : '';
+}
+
+/**
  * Gives this phone a new recovery code, and the rights that another code has.
  * @param {'UseLetter' | 'MovePhone'} operation
  * @param {string} via
@@ -128,8 +137,7 @@ async function comeBack(code) {
 async function takeOver(operation, via, passkey) {
   const earlier = keptPhone();
   const code = earlier?.via === via ? earlier.code : newCode(RECOVERY);
-  // A move that is repeated after it has worked finds no seal, and changes nothing.
-  const letter = via.startsWith(LETTER) ? via : await openLetter((await standingOf(via)).sealedLetter ?? '', via);
+  const letter = via.startsWith(LETTER) ? via : await letterOf(via);
   keepPhone({ code, via });
   await connectAsPhone();
   const fields = { phone: (await keyOfCode(code)).account, sealedLetter: await sealLetter(letter, code) };

@@ -101,6 +101,7 @@ export default {
   'reason.BlockedLetter': 'This code is blocked. Call us for a new letter.',
   'reason.OldCode': 'This is an old recovery code. Use the newest one, or call us.',
   'reason.TooManyPhones': 'You have changed phones very often. Call us for a new letter.',
+  'reason.AlteredSeal': 'The copy of your letter that we keep is damaged. Call us for a new letter.',
   'reason.PhoneInUse': 'This phone belongs to another letter. Call us.',
   'reason.NoPasskey': 'The passkey did not work here. Use your recovery code.',
   'reason.UnknownPasskey': 'This passkey no longer counts. Use your recovery code.',

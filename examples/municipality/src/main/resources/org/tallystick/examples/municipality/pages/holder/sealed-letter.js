@@ -1,15 +1,31 @@
 // The town keeps a letter's code for the phone, encrypted under its recovery code, as `SealedLetter.java` has it.
 // With it the phone opens the rights that are granted later.
 import { fromHex, toHex } from '../../tallystick.js';
+import { ensure } from '../kit/errors.js';
+
+const TAG_DIGITS = 32;
+
+/** @param {string} text */
+async function hashOf(text) {
+  return new Uint8Array(await crypto.subtle.digest('SHA-256', new TextEncoder().encode(text)));
+}
 
 /**
  * @param {Uint8Array} bytes
  * @param {string} recoveryCode
  */
 async function padded(bytes, recoveryCode) {
-  const secret = new TextEncoder().encode(`sealed letter ${recoveryCode}`);
-  const pad = new Uint8Array(await crypto.subtle.digest('SHA-256', secret));
+  const pad = await hashOf(`sealed letter ${recoveryCode}`);
   return bytes.map((byte, index) => byte ^ pad[index]);
+}
+
+/**
+ * Without a tag the town could change a seal, and learn the code from which changes the phone accepts.
+ * @param {string} encrypted in hexadecimal
+ * @param {string} recoveryCode
+ */
+async function withTag(encrypted, recoveryCode) {
+  return encrypted + toHex(await hashOf(`tag of a letter ${recoveryCode} ${encrypted}`)).slice(0, TAG_DIGITS);
 }
 
 /**
@@ -18,14 +34,17 @@ async function padded(bytes, recoveryCode) {
  * @returns {Promise<string>}
  */
 export async function sealLetter(letter, recoveryCode) {
-  return toHex(await padded(new TextEncoder().encode(letter), recoveryCode));
+  return withTag(toHex(await padded(new TextEncoder().encode(letter), recoveryCode)), recoveryCode);
 }
 
 /**
  * @param {string} sealed
  * @param {string} recoveryCode
  * @returns {Promise<string>} the letter's code
+ * @throws AlteredSeal
  */
 export async function openLetter(sealed, recoveryCode) {
-  return new TextDecoder().decode(await padded(fromHex(sealed), recoveryCode));
+  const encrypted = sealed.slice(0, -TAG_DIGITS);
+  ensure(sealed === (await withTag(encrypted, recoveryCode)), 'AlteredSeal');
+  return new TextDecoder().decode(await padded(fromHex(encrypted), recoveryCode));
 }
