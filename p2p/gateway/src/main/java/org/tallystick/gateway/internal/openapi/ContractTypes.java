@@ -24,6 +24,9 @@ import org.tallystick.schema.ValueJson;
  * and generators; {@link GeneratedNames} keeps it apart from the others in the document.
  */
 final class ContractTypes {
+    /** A keyword of JSON Schema, and the member in which a generated class keeps them. */
+    private static final String ADDITIONAL_PROPERTIES = "additionalProperties";
+
     private final String contract;
     private final SchemaComponents components;
     private final GeneratedNames typeNames;
@@ -113,11 +116,11 @@ final class ContractTypes {
         return defineOnce(record, record.name(), "Record", () -> objectSchema(record, Map.of()));
     }
 
-    /** One of several records. With only one, {@code _type} need not be sent, so it is not among the fields. */
+    /** One of several records. */
     private Map<String, Object> variantSchema(FieldType.Variant variant) {
         List<RecordType> options = variant.options();
         if (options.size() == 1) {
-            return recordSchema(options.get(0));
+            return onlyOptionSchema(options.get(0));
         }
         boolean canBeClasses = options.stream().allMatch(option -> canBeClass(option, tagAndFieldNames(option)));
         if (options.isEmpty() || !canBeClasses) {
@@ -127,6 +130,26 @@ final class ContractTypes {
                 options.stream().map(this::optionSchema).toList();
         String name = options.get(0).name() + "Or" + options.get(1).name();
         return defineOnce(variant, name, "Variant", () -> JsonSchemas.oneOf(optionSchemas));
+    }
+
+    /**
+     * The only record of a table or sealed interface. Answers have its {@code _type} too, and generated Go and Java reject a member
+     * that the schema does not allow. Where that name would clash with a field, the class takes it as an additional property.
+     */
+    private Map<String, Object> onlyOptionSchema(RecordType option) {
+        if (canBeClass(option, tagAndFieldNames(option))) {
+            return optionSchema(option);
+        }
+        List<String> members = new ArrayList<>(fieldNames(option));
+        members.add(ADDITIONAL_PROPERTIES);
+        if (!canBeClass(option, members)) {
+            return plainObject(List.of(option), ContractTypes::tagAndFieldNames);
+        }
+        return defineOnce(option, option.name(), "Option", () -> {
+            Map<String, Object> schema = new LinkedHashMap<>(objectSchema(option, Map.of()));
+            schema.put(ADDITIONAL_PROPERTIES, true);
+            return schema;
+        });
     }
 
     private Map<String, Object> optionSchema(RecordType option) {

@@ -50,6 +50,8 @@ class ContractTypesTest {
     public static final class Parking extends RecordContract {
         Parking() {
             super("car-park", 1);
+            table("tills", Long.class, Cash.class);
+            table("vans", Long.class, Van.class);
             act(Park.class, (park, context) -> {});
         }
     }
@@ -79,6 +81,19 @@ class ContractTypesTest {
         assertThat(schemaNamed("CarParkVoucherOption"))
                 .contains("'_type':{'type':'string','enum':['Voucher']}", "'code':")
                 .endsWith("'required':['_type']}");
+    }
+
+    @Test
+    void theValueOfARowMayHaveItsNameAlsoIfItsTableHasOneRecord() {
+        SchemaComponents ofTables = new SchemaComponents();
+        ContractTypes rowTypes = new ContractTypes("car-park", ofTables, GeneratedNames.ofTypes());
+
+        new Parking().codec().schema().tables().forEach(table -> rowTypes.schemaOf(table.value()));
+
+        assertThat(ofTables.byName()).containsOnlyKeys("CarParkCashOption", "CarParkVanOption");
+        assertThat(JsonText.compact(ofTables.byName()).replace('"', '\''))
+                .contains("'_type':{'type':'string','enum':['Cash']}")
+                .contains("'required':['type'],'additionalProperties':true");
     }
 
     @Test
