@@ -30,7 +30,7 @@ import { SECOND } from './time.js';
  * @property {() => string | undefined} [name] stands under that of the application
  * @property {boolean} [narrow] one column with large controls, for a phone
  * @property {(code?: string) => Promise<void>} [start] connects with the role's key; the code is the secret parameter
- *   `code` of the address, which is then taken out of the browser's history
+ *   `code` of the address, which is then taken out of it
  * @property {() => Promise<Screen | undefined>} [gate] runs before each screen; one that it returns is shown instead
  */
 
