@@ -31,14 +31,16 @@ public final class HolderOperations {
     public static final char RECOVERY_KIND = 'R';
 
     /** Gives a letter to the phone with this key, once. The letter's key asks, and leaves a {@link SealedLetter}. */
-    public record UseLetter(AccountId phone, @MaxBytes(SealedLetter.BYTES) Bytes sealedLetter) implements Operation.Write<Void> {}
+    public record UseLetter(
+            AccountId phone, @MaxBytes(SealedLetter.BYTES) Bytes sealedLetter) implements Operation.Write<Void> {}
 
     /** Has the town send an {@code Activate} of the letter's key for rights that have no card yet. The phone that has the letter asks. */
     public record LinkRights(@MaxItems(Clerk.MAX_TOGETHER) List<Signed<Instruction>> activations)
             implements Operation.Write<Void> {}
 
     /** Hands the letter on to the phone with this key, which then relays a {@code Move} for each right. The old phone's key asks. */
-    public record MovePhone(AccountId phone, @MaxBytes(SealedLetter.BYTES) Bytes sealedLetter) implements Operation.Write<Void> {}
+    public record MovePhone(
+            AccountId phone, @MaxBytes(SealedLetter.BYTES) Bytes sealedLetter) implements Operation.Write<Void> {}
 
     /** Has the town send what keys of the caller's rights have signed, all or none. Claims have their own operation. */
     public record RelayDeeds(@MaxItems(Clerk.MAX_TOGETHER) List<Signed<Instruction>> instructions)

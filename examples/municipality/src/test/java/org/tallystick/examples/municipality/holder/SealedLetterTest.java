@@ -23,7 +23,8 @@ class SealedLetterTest {
     void aSealIsThatOfThePages() {
         PrintedCode letter = PrintedCode.parse("A9ZG4G8ZQM528GKTCDES").orElseThrow();
         PrintedCode phone = PrintedCode.parse("RKR4TZCKKJB2EJ2JVPBQ").orElseThrow();
-        assertThat(SealedLetter.seal(letter, phone).toHex()).isEqualTo("ebae9fcb3ae2e074e5b55dada3c3adb30398363189d4d1b415d858ece923f7b4cb28fa9b");
+        assertThat(SealedLetter.seal(letter, phone).toHex())
+                .isEqualTo("ebae9fcb3ae2e074e5b55dada3c3adb30398363189d4d1b415d858ece923f7b4cb28fa9b");
     }
 
     @Test
