@@ -152,9 +152,10 @@ final class ContractTypes {
         });
     }
 
+    /** Generated Go ignores the enum. Without the pattern it cannot tell two options with the same fields apart. */
     private Map<String, Object> optionSchema(RecordType option) {
-        Map<String, Object> tag = Map.of(
-                ValueJson.TYPE, JsonSchemas.enumOf(List.of(option.name())).build());
+        JsonMembers name = JsonSchemas.enumOf(List.of(option.name())).and("pattern", "^" + option.name() + "$");
+        Map<String, Object> tag = Map.of(ValueJson.TYPE, name.build());
         return defineOnce(option, option.name(), "Option", () -> objectSchema(option, tag));
     }
 

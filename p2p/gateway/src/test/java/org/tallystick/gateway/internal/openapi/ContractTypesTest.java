@@ -79,7 +79,7 @@ class ContractTypesTest {
     @Test
     void anOptionRequiresItsNameButNoOptionalField() {
         assertThat(schemaNamed("CarParkVoucherOption"))
-                .contains("'_type':{'type':'string','enum':['Voucher']}", "'code':")
+                .contains("'_type':{'type':'string','enum':['Voucher'],'pattern':'^Voucher$'}", "'code':")
                 .endsWith("'required':['_type']}");
     }
 
@@ -92,7 +92,7 @@ class ContractTypesTest {
 
         assertThat(ofTables.byName()).containsOnlyKeys("CarParkCashOption", "CarParkVanOption");
         assertThat(JsonText.compact(ofTables.byName()).replace('"', '\''))
-                .contains("'_type':{'type':'string','enum':['Cash']}")
+                .contains("'_type':{'type':'string','enum':['Cash'],'pattern':'^Cash$'}")
                 .contains("'required':['type'],'additionalProperties':true");
     }
 
