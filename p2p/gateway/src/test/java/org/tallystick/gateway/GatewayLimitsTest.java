@@ -49,6 +49,16 @@ class GatewayLimitsTest extends GatewayFixture {
     }
 
     @Test
+    void noHeaderMakesTheGatewayWaitForABodyThatAProxyDoesNotSend() throws Exception {
+        open();
+
+        Socket socket = raw("GET / HTTP/1.1\nHost: HOST\nSec-WebSocket-Key1: a\nSec-WebSocket-Key2: b\n\n");
+
+        assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
+                .startsWith("HTTP/1.1 400");
+    }
+
+    @Test
     void aRequestByteByByteOrHalfSentEnds() throws Exception {
         gateway.limits(new GatewayLimits(10, 1_000, Duration.ofSeconds(3)));
         open();

@@ -16,6 +16,9 @@ final class HeadReader {
     /** The schemes with which a browser signs in at a proxy, which may pass the header on. */
     private static final Pattern PROXY_CREDENTIALS = Pattern.compile("(?i)(Basic|Digest|Negotiate|NTLM) .*");
 
+    /** Netty reads a body of eight bytes after this header of an old draft. No proxy does, so the two would disagree on a request's end. */
+    private static final String OLD_WEB_SOCKET_KEY = "sec-websocket-key1";
+
     private final TrustedProxies proxies;
 
     HeadReader(TrustedProxies proxies) {
@@ -34,6 +37,9 @@ final class HeadReader {
      */
     GatewayRequest read(HttpRequest head, List<URI> gatewayAddresses, GatewayPayer client) {
         HttpHeaders headers = head.headers();
+        if (headers.contains(OLD_WEB_SOCKET_KEY)) {
+            throw HttpProblem.malformed("the header " + OLD_WEB_SOCKET_KEY + " is not supported");
+        }
         if (PROXY_CREDENTIALS.matcher(headers.get("authorization", "")).matches()) {
             headers.remove("authorization");
         }
