@@ -225,6 +225,7 @@ final class SqlCatalog {
             sql.execute("create table " + table + " (" + String.join(", ", definitions) + ")");
         } else {
             for (String definition : definitions) {
+                sql.limitExclusiveLockWaits();
                 sql.executeOnAllRows("alter table " + table + " add column " + definition);
             }
         }

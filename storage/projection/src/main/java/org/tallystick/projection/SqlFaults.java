@@ -32,7 +32,14 @@ final class SqlFaults {
     static boolean canBeOfOneRow(SQLException fault) {
         String state = stateOf(fault);
         return !OF_THE_DATABASE.matcher(state).matches()
-                || OF_A_ROW_IN_H2.matcher(state).matches();
+                || OF_A_ROW_IN_H2.matcher(state).matches()
+                || hasOverflowedStack(fault);
+    }
+
+    /** H2 has only its general state for a regular expression that recurses through a long text. */
+    private static boolean hasOverflowedStack(SQLException fault) {
+        SQLException ofStatement = Objects.requireNonNullElse(fault.getNextException(), fault); // of a batch
+        return ofStatement.getCause() instanceof StackOverflowError;
     }
 
     /** Whether a failure is that of one row if the same statement succeeds without rows. */
@@ -65,6 +72,11 @@ final class SqlFaults {
     /** Whether a table or column that a statement names is missing. */
     static boolean isMissingObject(SQLException fault) {
         return MISSING_OBJECT.matcher(stateOf(fault)).matches();
+    }
+
+    /** Whether PostgreSQL has ended a wait for a lock, at its time limit or in a deadlock. */
+    static boolean isLockConflict(SQLException fault) {
+        return stateOf(fault).matches("55P03|40P01");
     }
 
     private static String stateOf(SQLException fault) {

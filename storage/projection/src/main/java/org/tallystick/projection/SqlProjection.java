@@ -59,6 +59,7 @@ public final class SqlProjection implements Projection {
     private static final int LIST_TIMEOUT_MS = 10_000;
     private static final long AHEAD_POLL_MS = 20;
     private static final int MAX_AHEAD_POLLS = 100;
+    private static final int MAX_ATTEMPTS_AT_LOCKS = 50;
 
     private final DataSource source;
     private final Crashes crashes;
@@ -236,11 +237,25 @@ public final class SqlProjection implements Projection {
             createSchema();
             try (Connection connection = source.getConnection();
                     SqlSession sql = new SqlSession(connection, prefix, SqlSession.WRITER_TIMEOUT_MS)) {
-                SqlCatalog.prepare(sql, schemas);
-                DerivedRows.prepare(sql, derived);
+                prepareDespiteLocks(sql, schemas);
             }
         } catch (SQLException e) {
             throw new LedgerException("the tables of the projection cannot be created: " + SqlFaults.describe(e), e);
+        }
+    }
+
+    /** Each attempt waits only briefly for a lock, so that the host's queries get through in between. */
+    private void prepareDespiteLocks(SqlSession sql, List<SchemaDecoder> schemas) throws SQLException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                SqlCatalog.prepare(sql, schemas);
+                DerivedRows.prepare(sql, derived);
+                return;
+            } catch (SQLException e) {
+                if (attempt == MAX_ATTEMPTS_AT_LOCKS || !SqlFaults.isLockConflict(e)) {
+                    throw e;
+                }
+            }
         }
     }
 

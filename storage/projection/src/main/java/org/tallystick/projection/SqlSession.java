@@ -63,6 +63,23 @@ final class SqlSession implements AutoCloseable {
         this.networkTimeoutBefore = connection.getNetworkTimeout();
         connection.setAutoCommit(false);
         connection.setNetworkTimeout(Runnable::run, networkTimeoutMillis);
+        if (postgres && !autoCommitBefore) {
+            keepSettingsOfPool();
+        }
+    }
+
+    /**
+     * A pool without auto-commit may select its schema in a transaction that it leaves open, as HikariCP does. A rollback would undo
+     * that, also for the host. So such a transaction is committed, unless it has written.
+     */
+    private void keepSettingsOfPool() throws SQLException {
+        try {
+            if (finds("select 1 where txid_current_if_assigned() is null")) {
+                commit();
+            }
+        } catch (SQLException e) { // as in a transaction that has failed; a broken connection fails again
+            rollback();
+        }
     }
 
     Connection connection() {
@@ -116,6 +133,16 @@ final class SqlSession implements AutoCloseable {
     void limitLockWaits() throws SQLException {
         if (postgres) {
             execute("set local lock_timeout = '5s'");
+        }
+    }
+
+    /**
+     * Bounds the wait for an exclusive lock, since all readers of the table queue behind it, and a dump can take hours. Autovacuum
+     * makes way after one second.
+     */
+    void limitExclusiveLockWaits() throws SQLException {
+        if (postgres) {
+            execute("set local lock_timeout = '2s'");
         }
     }
 

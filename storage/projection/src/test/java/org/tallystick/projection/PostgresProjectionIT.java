@@ -1,13 +1,17 @@
 package org.tallystick.projection;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -239,6 +243,47 @@ class PostgresProjectionIT extends ProjectionContract {
             }
             assertThat(Town.sql(pooled, "show statement_timeout")).containsExactly("0");
         }
+    }
+
+    @Test
+    void aSchemaThatThePoolHasSelectedWithoutACommitStaysAndAnAbandonedWriteDoesNot() throws Exception {
+        sql("create table notes (number bigint)");
+        try (Connection pooled = source().getConnection();
+                Statement statement = pooled.createStatement()) {
+            pooled.setAutoCommit(false);
+            statement.execute("insert into notes values (1)");
+            new SqlSession(pooled, "ledger_", 60_000).close();
+            assertThatThrownBy(() -> statement.execute("select 1 / 0")).isInstanceOf(SQLException.class);
+            new SqlSession(pooled, "ledger_", 60_000).close();
+
+            pooled.setSchema("information_schema");
+            new SqlSession(pooled, "ledger_", 60_000).close();
+
+            assertThat(pooled.getSchema()).isEqualTo("information_schema");
+            assertThat(sql("select 1 from notes")).isEmpty();
+        }
+    }
+
+    @Test
+    void aNewColumnThatWaitsForALongReaderLetsOtherReadersPass() throws Exception {
+        SqlProjection lists = SqlProjection.into(source());
+        lists.createTables(List.of(new Pets()));
+        try (Connection dump = source().getConnection();
+                Statement statement = dump.createStatement()) {
+            dump.setAutoCommit(false);
+            statement.execute("select * from ledger_pets_all");
+            CompletableFuture<Void> release = CompletableFuture.runAsync(
+                    () -> lists.createTables(List.of(new MorePets())), task -> new Thread(task).start());
+            await().atMost(PATIENCE)
+                    .until(() ->
+                            !sql("select 1 from pg_locks where not granted").isEmpty());
+
+            sql("set lock_timeout = '60s'; select * from ledger_pets_all");
+
+            dump.commit();
+            release.join();
+        }
+        assertThat(sql("select age_2 from ledger_pets_all")).isEmpty();
     }
 
     @Test

@@ -102,6 +102,18 @@ class RowWriterTest extends ShelterTables {
     }
 
     @Test
+    void aTextOnWhichTheHostsPatternOverflowsTheStackStopsNoOtherRow() throws Exception {
+        sql.execute("alter table " + TABLE + " add check (regexp_like(repeat(story, 100), '^([a-z]| )*$'))");
+        put(1, new Shelter.Dog(List.of(), " ".repeat(2_000)));
+        put(2, DOG);
+
+        rows.flush();
+
+        assertThat(ids()).containsExactly(2L);
+        assertThat(rejected.counts()).isEqualTo(Map.of(TABLE, 1L));
+    }
+
+    @Test
     void aFailureOfTheDatabaseIsNotBlamedOnARow() throws Exception {
         sql.execute("drop table " + TABLE);
         put(1, DOG);
