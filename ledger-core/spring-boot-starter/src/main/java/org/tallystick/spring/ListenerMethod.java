@@ -22,6 +22,8 @@ import org.tallystick.node.SettingException;
  * of the position, and to its end. So no aspect, known or not, can make an event count as handled when it was not. For one thread.
  */
 final class ListenerMethod {
+    private static final String TRANSACTIONAL = "org.springframework.transaction.annotation.Transactional";
+
     private final ListenerPositions positions;
     private final Object bean;
     private final Method method;
@@ -92,14 +94,26 @@ final class ListenerMethod {
         if (ofMethod.isPresent(Async.class) || ofType.isPresent(Async.class) || leavesTransaction) {
             throw new SettingException("remove @Async or the propagation from the listener " + name
                     + ", its class and their supertypes: it must run in the transaction of its position");
+        } else if (asksForStrictIsolation(ofMethod.isPresent(TRANSACTIONAL) ? ofMethod : ofType)) {
+            throw new SettingException(
+                    "remove the isolation from the listener " + name
+                            + ", and set it for the pool: the transaction of its position has begun before, and would ignore it");
         } else if (declared.getReturnType() != void.class) {
             throw new SettingException("make the method " + declared.getName() + " of the listener " + name
                     + " return void: its work must be done when it returns");
         }
     }
 
+    private static boolean asksForStrictIsolation(MergedAnnotations annotations) {
+        return annotations
+                .get(TRANSACTIONAL)
+                .getValue("isolation")
+                .filter(level -> level.toString().matches("REPEATABLE_READ|SERIALIZABLE"))
+                .isPresent();
+    }
+
     private static Optional<String> propagation(MergedAnnotations annotations) {
-        MergedAnnotation<?> ofSpring = annotations.get("org.springframework.transaction.annotation.Transactional");
+        MergedAnnotation<?> ofSpring = annotations.get(TRANSACTIONAL);
         MergedAnnotation<?> ofJakarta = annotations.get("jakarta.transaction.Transactional");
         return ofSpring.getValue("propagation")
                 .or(() -> ofJakarta.getValue("value"))

@@ -47,6 +47,7 @@ import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.annotation.Isolation;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -385,6 +386,9 @@ class WrappedBeansTest {
     @jakarta.transaction.Transactional(jakarta.transaction.Transactional.TxType.NOT_SUPPORTED)
     static class NoTransaction extends Plain {}
 
+    @Transactional(isolation = Isolation.SERIALIZABLE)
+    static class OwnIsolation extends Plain {}
+
     @Scope("prototype")
     static class Prototype extends Plain {}
 
@@ -403,6 +407,7 @@ class WrappedBeansTest {
                 AsyncByInterface.class,
                 OwnTransaction.class,
                 NoTransaction.class,
+                OwnIsolation.class,
                 Prototype.class,
                 AnswersLater.class
             })
