@@ -46,15 +46,23 @@ final class HostBeans {
 
     /** The same if that proxy is inside other wrappers, such as one that logs statements. These are left out with it. */
     static DataSource withoutInnerTransactionProxy(DataSource source) {
+        return unwrap(source, TRANSACTION_AWARE)
+                .map(HostBeans::withoutTransactionProxy)
+                .orElse(source);
+    }
+
+    /** The data source of a class that a source is or wraps. */
+    static Optional<DataSource> unwrap(DataSource source, String className) {
         try {
-            Class<?> proxy = ClassUtils.forName(TRANSACTION_AWARE, HostBeans.class.getClassLoader());
-            return source.isWrapperFor(proxy) ? withoutTransactionProxy((DataSource) source.unwrap(proxy)) : source;
+            Class<?> type = ClassUtils.forName(className, HostBeans.class.getClassLoader());
+            return source.isWrapperFor(type) ? Optional.of((DataSource) source.unwrap(type)) : Optional.empty();
         } catch (ClassNotFoundException | SQLException | RuntimeException e) {
-            return source; // the host has no such proxy, or its data source cannot tell, as one that routes
+            return Optional.empty(); // the host lacks that class, or its data source cannot tell, as one that routes
         }
     }
 
-    private static <T> Optional<T> property(Object bean, String getterName, Class<T> type) {
+    /** The result of a bean's getter, if it has that method and the result has a type. */
+    static <T> Optional<T> property(Object bean, String getterName, Class<T> type) {
         Method getter = ReflectionUtils.findMethod(bean.getClass(), getterName); // also a protected one
         if (getter == null) {
             return Optional.empty();

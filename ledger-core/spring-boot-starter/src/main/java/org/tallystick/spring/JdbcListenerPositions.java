@@ -5,6 +5,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,6 +43,9 @@ final class JdbcListenerPositions implements ListenerPositions {
     /** PostgreSQL's state for each statement that follows a failed one in a transaction. */
     private static final String ABORTED = "25P02";
 
+    /** The state when, above read committed, another transaction has changed a row that this one wants to lock. */
+    private static final String CONFLICT = "40001";
+
     private final DataSource database;
     private final JdbcTemplate sql;
     private final Supplier<TransactionTemplate> transactions;
@@ -51,6 +55,7 @@ final class JdbcListenerPositions implements ListenerPositions {
     private final Set<String> needSavepoints = ConcurrentHashMap.newKeySet();
 
     private boolean hasTable; // guarded by this
+    private volatile boolean isSerializablePostgres;
 
     /** How an attempt to move a listener has ended. */
     private enum Outcome {
@@ -71,6 +76,7 @@ final class JdbcListenerPositions implements ListenerPositions {
     static Optional<ListenerPositions> of(BeanFactory beans, Hash chain) {
         return Optional.ofNullable(beans.getBeanProvider(DataSource.class).getIfUnique())
                 .map(HostBeans::withoutTransactionProxy)
+                .map(PoolSchema::requireLasting)
                 .map(found -> new JdbcListenerPositions(found, TransactionManagers.of(found, beans), chain));
     }
 
@@ -78,13 +84,22 @@ final class JdbcListenerPositions implements ListenerPositions {
     public Cursor load(String listener, Cursor first) {
         createTable();
         try {
-            return transactions.get().execute(status -> lock(listener).orElseGet(() -> insert(listener, first)));
+            return transactions.get().execute(status -> {
+                isSerializablePostgres = Boolean.TRUE.equals(
+                        sql.execute((ConnectionCallback<Boolean>) JdbcListenerPositions::isSerializablePostgres));
+                return select(SELECT, listener).orElseGet(() -> insert(listener, first));
+            });
         } catch (BadSqlGrammarException e) {
             synchronized (this) {
                 hasTable = false; // a restore may have taken it
             }
             throw e;
         }
+    }
+
+    private static boolean isSerializablePostgres(Connection connection) throws SQLException {
+        return connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")
+                && connection.getTransactionIsolation() == Connection.TRANSACTION_SERIALIZABLE;
     }
 
     private Cursor insert(String listener, Cursor first) {
@@ -117,7 +132,7 @@ final class JdbcListenerPositions implements ListenerPositions {
         try {
             outcome = attempt(listener, from, next, work);
         } catch (RuntimeException e) {
-            if (!wasAborted(e)) {
+            if (!hasState(e, ABORTED)) {
                 throw e;
             }
             outcome = Outcome.ABORTED;
@@ -132,7 +147,8 @@ final class JdbcListenerPositions implements ListenerPositions {
 
     private Outcome attempt(String listener, Cursor from, Cursor next, Runnable work) {
         Outcome outcome = transactions.get().execute(status -> {
-            if (!isAt(from, lock(listener))) {
+            if (!lockAt(listener, from)) {
+                status.setRollbackOnly(); // the lock may have failed
                 return Outcome.OVERTAKEN;
             }
             if (needSavepoints.contains(listener)) {
@@ -163,9 +179,9 @@ final class JdbcListenerPositions implements ListenerPositions {
         return isAt(from, transactions.get().execute(status -> select(SELECT, listener)));
     }
 
-    private static boolean wasAborted(Throwable fault) {
+    private static boolean hasState(Throwable fault, String state) {
         for (Throwable cause = fault; cause != null; cause = cause.getCause()) {
-            if (cause instanceof SQLException failure && ABORTED.equals(failure.getSQLState())) {
+            if (cause instanceof SQLException failure && state.equals(failure.getSQLState())) {
                 return true;
             }
         }
@@ -206,19 +222,40 @@ final class JdbcListenerPositions implements ListenerPositions {
         return Optional.ofNullable(TransactionSynchronizationManager.getResource(database));
     }
 
-    /** Reads the cursor of a listener, and locks its row until the transaction ends. */
-    private Optional<Cursor> lock(String listener) {
-        Optional<Cursor> stored = select(SELECT + " for update", listener);
+    /** Locks the row of a listener until the transaction ends, and returns whether it is still at a cursor. */
+    private boolean lockAt(String listener, Cursor expected) {
+        try {
+            return isAt(expected, select(SELECT + " for update", listener));
+        } catch (RuntimeException e) {
+            if (hasState(e, CONFLICT)) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    private Optional<Cursor> select(String query, String listener) {
+        List<Cursor> stored = byIndex(() -> sql.query(query, (row, number) -> read(row), chain, listener));
         if (transaction().isEmpty()) { // with JTA the first statement binds the connection
             throw new ListenerException(
                     "the transaction manager of its database does not share its connection with JDBC");
         }
-        return stored;
+        return stored.stream().findFirst();
     }
 
-    private Optional<Cursor> select(String query, String listener) {
-        return sql.query(query, (row, number) -> read(row), chain, listener).stream()
-                .findFirst();
+    /**
+     * Runs a statement on one row without reading the others. PostgreSQL scans so small a table, and of serializable listeners that
+     * have read each other's rows, all but one would fail at each event.
+     */
+    private <T> T byIndex(Supplier<T> statement) {
+        if (!isSerializablePostgres) {
+            return statement.get();
+        }
+        String before = sql.queryForObject("show enable_seqscan", String.class);
+        sql.execute("set local enable_seqscan = off");
+        T result = statement.get();
+        sql.execute("set local enable_seqscan = " + before); // for the listener's own statements
+        return result;
     }
 
     private static Cursor read(ResultSet row) throws SQLException {
@@ -236,7 +273,7 @@ final class JdbcListenerPositions implements ListenerPositions {
     }
 
     private void save(String listener, Cursor cursor) {
-        sql.update(
+        byIndex(() -> sql.update(
                 "update listener_positions set block_height = ?, event_index = ?, block_hash = ?, block_time_ms = ?,"
                         + " scanned_height = ?, scanned_hash = ? where chain_id = ? and listener = ?",
                 cursor.handled().height(),
@@ -247,7 +284,7 @@ final class JdbcListenerPositions implements ListenerPositions {
                         Types.BIGINT, cursor.scanned().map(Position::height).orElse(null)),
                 hex(cursor.scanned().flatMap(Position::block)),
                 chain,
-                listener);
+                listener));
     }
 
     private static SqlParameterValue hex(Optional<Hash> hash) {

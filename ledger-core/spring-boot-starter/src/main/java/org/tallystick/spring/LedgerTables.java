@@ -43,6 +43,7 @@ final class LedgerTables {
         SqlProjection bean = own.getIfAvailable();
         if (bean != null) {
             requireNoTransactionProxy(bean.dataSource());
+            PoolSchema.requireLasting(bean.dataSource());
             return Optional.of(bean);
         }
         boolean hasDatabase = databases.stream().findAny().isPresent();
@@ -53,6 +54,7 @@ final class LedgerTables {
         DataSource database = databases.getIfUnique(() -> {
             throw settings.wrong(Setting.PROJECTION, "it needs one DataSource, or a primary one");
         });
+        PoolSchema.requireLasting(database);
         return Optional.of(SqlProjection.into(HostBeans.withoutInnerTransactionProxy(database)));
     }
 

@@ -11,6 +11,10 @@ import jakarta.persistence.Id;
 import jakarta.persistence.PersistenceContext;
 import jakarta.persistence.Table;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
@@ -22,6 +26,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.flyway.FlywayAutoConfiguration;
 import org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration;
@@ -37,15 +42,19 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.tallystick.model.Hash;
 import org.tallystick.projection.Postgres;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.projection.Town;
+import org.tallystick.spring.ListenerPositions.Cursor;
 
 /** The starter with Spring Boot's own pool, migrations and JPA, on a new database of PostgreSQL for each test. */
 @Timeout(240)
 @EnabledIf(value = "isInstalled", disabledReason = "needs the programs of PostgreSQL")
 class SpringOnPostgresIT {
     private static final AtomicInteger DATABASES = new AtomicInteger();
+    private static final Cursor FIRST = Cursor.startOf(1);
+    private static final Cursor NEXT = Cursor.startOf(2);
     private static Postgres postgres;
 
     private String name;
@@ -253,6 +262,49 @@ class SpringOnPostgresIT {
 
             awaitNotes(database, 0L, 1L, 2L, 3L);
         });
+    }
+
+    private ListenerPositions positionsAt(String isolation) throws SQLException {
+        Town.sql(database, "alter database " + name + " set default_transaction_isolation = '" + isolation + "'");
+        return JdbcListenerPositions.of(new StaticListableBeanFactory(Map.of("source", database)), Hash.ZERO)
+                .orElseThrow();
+    }
+
+    private static CompletableFuture<Boolean> advanceElsewhere(ListenerPositions positions, String listener) {
+        return CompletableFuture.supplyAsync(
+                () -> positions.advance(listener, FIRST, NEXT, () -> {}), task -> new Thread(task).start());
+    }
+
+    @Test
+    void serializableListenersDoNotFailOneAnother() throws SQLException {
+        ListenerPositions positions = positionsAt("serializable");
+        positions.load("one", FIRST);
+        positions.load("other", FIRST);
+        Town.sql(database, "analyze listener_positions"); // as autovacuum does after some events
+
+        boolean moved = positions.advance("one", FIRST, NEXT, () -> {
+            assertThat(advanceElsewhere(positions, "other").join()).isTrue();
+            assertThat(new JdbcTemplate(database).queryForObject("show enable_seqscan", String.class))
+                    .isEqualTo("on");
+        });
+
+        assertThat(moved).isTrue();
+    }
+
+    @Test
+    void anInstanceThatIsOvertakenAtAStrictIsolationHasNotFailed() throws SQLException {
+        ListenerPositions positions = positionsAt("repeatable read");
+        positions.load("shared", FIRST);
+        List<CompletableFuture<Boolean>> slower = new ArrayList<>();
+
+        positions.advance("shared", FIRST, NEXT, () -> {
+            slower.add(advanceElsewhere(positions, "shared"));
+            await().atMost(Hosts.PATIENCE)
+                    .until(() -> !Town.sql(database, "select 1 from pg_locks where not granted")
+                            .isEmpty());
+        });
+
+        assertThat(slower.get(0).join()).isFalse();
     }
 
     @Entity
