@@ -32,7 +32,6 @@ final class SqlSelect {
     private static final int MAX_PAGE_BYTES = 1 << 20;
     private static final int MAX_QUERY_SECONDS = 5;
     private static final int MAX_ORDERED_BYTES = 1_100; // the value becomes part of an address
-    private static final int FETCH_SIZE = 100;
 
     /** The position of the ordering field in a result. It can be one of the other columns again, so no name finds it. */
     private static final int ORDER_COLUMN = 4;
@@ -76,7 +75,7 @@ final class SqlSelect {
     RowPage read(long height, Hash block) throws SQLException {
         try (PreparedStatement select = sql.connection().prepareStatement(statement(height))) {
             select.setQueryTimeout(MAX_QUERY_SECONDS);
-            select.setFetchSize(FETCH_SIZE);
+            select.setFetchSize(0); // all at once: the driver of PostgreSQL times only the first fetch
             SqlSession.bind(select, parameters);
             try (ResultSet found = select.executeQuery()) {
                 return page(found, height, block);
@@ -95,20 +94,18 @@ final class SqlSelect {
         if (table.log()) {
             columns.addAll(List.of("transaction_id", "block_time", "transaction_sender"));
         }
-        return sql.isPostgres()
-                ? "select row_key, row_value, " + String.join(", ", columns) + " from " + rows
-                : withValuesOfOnePage(columns, rows);
+        return withValuesOfOnePage(columns, rows);
     }
 
     /**
-     * H2 keeps all rows that it sorts or returns in the heap, which is usually the node's, and bounds only their number. So it sorts
-     * without the values, and then looks up those that fit a page. The later rows get none.
+     * The whole result is in the node's heap, and with H2 also all rows that are sorted. So this sorts without the values, and then
+     * looks up those that fit a page. The later rows get none.
      */
     private String withValuesOfOnePage(List<String> columns, String rows) {
         String carried = "row_key, " + String.join(", ", new LinkedHashSet<>(columns));
         String sorted = "select " + carried + ", octet_length(row_value) \"own bytes\" from " + rows;
         String summed = "select " + carried + ", sum(\"own bytes\") over (order by " + orderBy()
-                + " rows unbounded preceding) - \"own bytes\" \"bytes before\" from (" + sorted + ")";
+                + " rows unbounded preceding) - \"own bytes\" \"bytes before\" from (" + sorted + ") sorted";
         String value = "case when \"bytes before\" <= " + MAX_PAGE_BYTES + " then (select t.row_value from "
                 + table.name() + " t where t.row_key = s.row_key) end";
         return "select row_key, " + value + " row_value, " + String.join(", ", columns) + " from (" + summed

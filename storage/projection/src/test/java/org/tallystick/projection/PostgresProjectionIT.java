@@ -19,8 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.postgresql.ds.PGSimpleDataSource;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.Projection.Selection;
 import org.tallystick.contract.attachments.AttachmentRecords.Erase;
 import org.tallystick.model.Hash;
+import org.tallystick.schema.SchemaDecoder;
 import org.tallystick.testkit.store.InMemoryAttachments;
 
 /**
@@ -284,6 +286,25 @@ class PostgresProjectionIT extends ProjectionContract {
             release.join();
         }
         assertThat(sql("select age_2 from ledger_pets_all")).isEmpty();
+    }
+
+    @Test
+    void theTimeLimitOfAListHoldsAlsoAfterItsFirstRows() throws Exception {
+        try (Connection connection = source().getConnection();
+                SqlSession session = new SqlSession(connection, "ledger_", 30_000)) {
+            SchemaDecoder grants = new SchemaDecoder(new Grants().codec().schema());
+            SqlTable table = SqlCatalog.prepare(session, List.of(grants)).get("grants/given");
+            sql("insert into ledger_grants_given (row_key, row_value, block_height)"
+                    + " select int4send(n), '', n from generate_series(1, 200) n;"
+                    + " alter table ledger_grants_given enable row level security, force row level security;"
+                    + " create policy slow on ledger_grants_given using (block_height < 150 or pg_sleep(40) is null)");
+            session.execute("set enable_sort = off"); // as in a large table
+            Selection all = new Selection(
+                    grants.schema().contract(), "given", List.of(), Optional.empty(), false, Optional.empty(), 200);
+
+            assertThatThrownBy(() -> new SqlSelect(session, table, all).read(1, Hash.ZERO))
+                    .hasFieldOrPropertyWithValue("SQLState", "57014");
+        }
     }
 
     @Test
