@@ -199,6 +199,10 @@ record HealthMonitor(
             return new Health.Starting(); // the answers that have confirmed the others are on their way here too
         }
         boolean tooFew = present.cardinality() < needed && !onlySelfMissing;
+        if ((tooFew || status.role() == Role.CONFIRMING) && foundersHaveJustMet(validators, height)) {
+            blocks.restartWaiting();
+            return new Health.Starting();
+        }
         if (tooFew && blocks.isRecent(height) && !syncer.presence().hasLostPeerLately()) {
             // The block proves a quorum, of which the validators' reports do not tell yet.
             missing = names(validators, i -> isGone(validators.get(i).node()));
@@ -245,6 +249,13 @@ record HealthMonitor(
                 .ifPresent(recovery -> warnings.add(new Health.Notice("A quorum works, but a peer has followed the "
                         + recovery.describe() + ". This node does not follow. Tell the governors.")));
         return warnings;
+    }
+
+    /** Before the first block, validators vote only once they have confirmed one another's empty journals. */
+    private boolean foundersHaveJustMet(ValidatorSet validators, long height) {
+        return height == 0
+                && syncer.presence().hasGainedPeerLately()
+                && validators.validators().stream().noneMatch(validator -> isGone(validator.node()));
     }
 
     private boolean isGone(NodeId validator) {

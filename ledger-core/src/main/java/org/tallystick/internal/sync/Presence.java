@@ -21,6 +21,9 @@ public final class Presence {
     /** A peer that was silent for more rounds than this is gone. */
     private static final int MAX_SILENT_ROUNDS = 4;
 
+    /** Validators that have just met need some messages before they vote, and a JVM that has just started is slow. */
+    private static final int INTRODUCTION_ROUNDS = 10;
+
     private static final BitSet NONE = new BitSet();
 
     private final Map<NodeId, Long> lastHeard = new ConcurrentHashMap<>(); // in which round; of the connected peers
@@ -29,6 +32,7 @@ public final class Presence {
     private final Set<NodeId> idle = ConcurrentHashMap.newKeySet(); // by those reports
     private final AtomicLong round = new AtomicLong();
     private volatile long lastLoss = Long.MIN_VALUE / 2; // the round in which a peer last disconnected
+    private volatile long lastGain = Long.MIN_VALUE / 2; // the round in which a peer last connected
 
     /** Begins a round, and returns its number. */
     public long nextRound() {
@@ -36,6 +40,7 @@ public final class Presence {
     }
 
     void connected(NodeId peer) {
+        lastGain = round.get();
         lastHeard.put(peer, round.get());
     }
 
@@ -96,6 +101,11 @@ public final class Presence {
     /** Whether a peer has disconnected within about the last two seconds. */
     public boolean hasLostPeerLately() {
         return round.get() - lastLoss <= MAX_SILENT_ROUNDS;
+    }
+
+    /** Whether a peer has connected within about the last five seconds. */
+    public boolean hasGainedPeerLately() {
+        return round.get() - lastGain <= INTRODUCTION_ROUNDS;
     }
 
     private BitSet heard(ValidatorSet validators, NodeId self, boolean votes) {

@@ -125,6 +125,35 @@ class HealthTest {
         assertThat(IntStream.of(everyone()).allMatch(hasBlock)).isTrue();
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2})
+    void noFounderIsToldToRestartItself(long seed) {
+        SimCluster.Shape shape = new SimCluster.Shape(4, 0, 0, List.of(), Parameters.DEFAULT, "bft");
+        cluster = new SimCluster(shape, SimCrypto.MOCK, SimRuns.nodes(), seed);
+        cluster.startAll();
+        IntPredicate namesItself = machine -> health(machine) instanceof Health.Stalled stalled
+                && stalled.report() instanceof StallReport.NoQuorum report
+                && report.missing().contains("v" + machine);
+
+        cluster.runUntil(() -> IntStream.of(everyone()).anyMatch(namesItself), 3 * SECOND / 2);
+
+        assertThat(IntStream.of(everyone()).filter(namesItself).mapToObj(this::health))
+                .isEmpty();
+        awaitHealth(running(), 3 * SECOND, everyone());
+    }
+
+    @Test
+    void foundersThatCannotReachEachOtherAreNamedAfterAWhile() {
+        make(SimRuns.nodes(), 0);
+        for (int a = 1; a < 4; a++) {
+            for (int b = 1; b < 4; b++) {
+                cluster.network().link(a, b).setBlocked(true);
+            }
+        }
+        cluster.startAll();
+        awaitHealth(without(1, "v1", "v2", "v3"), 8 * SECOND, 0);
+    }
+
     @Test
     void aQuorumThatLeavesRightAfterABlockIsMissedAtOnce() {
         open(0);
