@@ -123,6 +123,12 @@ class ProveCommandTest {
     }
 
     @Test
+    void anEpochThatHasNotBegunIsRefusedWithARemedy() {
+        assertThat(prove("early.proof --since 99 " + transaction.toHex(), Exit.REJECTED))
+                .contains("epoch 99 has not begun here", "give the epoch of the reader's checkpoint");
+    }
+
+    @Test
     void anExistingFileIsNotOverwritten() throws IOException {
         Path letter = Files.writeString(directory.resolve("letter.txt"), "dear");
 
