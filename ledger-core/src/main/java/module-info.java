@@ -121,6 +121,8 @@ module org.tallystick.core {
             org.tallystick.testkit;
     exports org.tallystick.internal.sync to
             org.tallystick.testkit;
+    exports org.tallystick.internal.text to
+            org.tallystick.node;
     exports org.tallystick.internal.trie to
             org.tallystick.testkit;
 }

@@ -3,6 +3,7 @@ package org.tallystick.internal.text;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalTime;
 import java.time.temporal.TemporalAdjusters;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -110,6 +111,16 @@ public final class PosixTimeZone {
             throw new IllegalArgumentException("time_zone has " + text + " where at most " + maxHours + " hours fit");
         }
         return text.startsWith("-") ? -seconds : seconds;
+    }
+
+    /** The offsets as people write them, whose signs are opposite to those of a rule: {@code UTC+01:00 and UTC+02:00}. */
+    public String offsets() {
+        return name(standardOffset)
+                + (changes.isEmpty() ? "" : " and " + name(changes.get(0).offsetAfter()));
+    }
+
+    private static String name(int offset) {
+        return offset == 0 ? "UTC" : "UTC" + (offset < 0 ? "-" : "+") + LocalTime.ofSecondOfDay(Math.abs(offset));
     }
 
     /** The date that calendars in the zone show at an instant. */

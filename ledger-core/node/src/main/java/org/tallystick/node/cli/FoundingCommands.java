@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.api.GenesisFile;
@@ -26,6 +27,7 @@ import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.internal.files.DurableFile;
+import org.tallystick.internal.text.PosixTimeZone;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractRef;
@@ -49,6 +51,9 @@ import picocli.CommandLine.Parameters;
 
 /** The commands that make keys and a genesis. None replaces a file with keys or a genesis. */
 final class FoundingCommands {
+    /** People mean east of Greenwich by {@code UTC+1}; as a rule it means west. */
+    private static final Pattern OFFSET_FROM_UTC = Pattern.compile("(?i)(UTC|GMT)[+-]?[0:]*[1-9][0-9:]*");
+
     private FoundingCommands() {}
 
     private static void writeText(Path file, String text) throws IOException {
@@ -173,6 +178,10 @@ final class FoundingCommands {
 
     /** The default parameters with a zone: a name that this JDK knows, or else a rule. */
     static org.tallystick.model.Parameters withTimeZone(String zone) {
+        if (OFFSET_FROM_UTC.matcher(zone).matches()) {
+            throw Exit.USAGE.because("--time-zone " + zone + " is ambiguous, since a POSIX TZ rule counts hours to the"
+                    + " west; name the zone, such as Europe/Amsterdam");
+        }
         var parameters = org.tallystick.model.Parameters.DEFAULT.toBuilder();
         try {
             boolean isName = ZoneId.getAvailableZoneIds().contains(zone);
@@ -197,8 +206,12 @@ final class FoundingCommands {
                 + genesis.governance().map(FoundingCommands::governorsLine).orElse("")
                 + genesis.economy().map(EconomyOptions::summary).orElse("")
                 + GenesisPrivileges.of(genesis)
-                + "Time zone:  " + genesis.parameters().timeZone() + "\n"
+                + "Time zone:  " + describeZone(genesis.parameters().timeZone()) + "\n"
                 + "Contracts:  " + contracts + "\n" + code;
+    }
+
+    private static String describeZone(String rule) {
+        return PosixTimeZone.parse(rule).offsets() + (rule.equals(PosixTimeZone.UTC) ? "" : ", by the rule " + rule);
     }
 
     private static String governorsLine(Governance governance) {
