@@ -1,7 +1,6 @@
 package org.tallystick.node;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -63,7 +62,7 @@ final class TenantArrivals implements HostLink.Handler {
         }
     }
 
-    private Answer consider(Request offer) throws IOException {
+    private Answer consider(Request offer) {
         // While pods disagree on their number, they would send a tenant back and forth.
         if (pods.get().filter(set -> !set.isHomeOf(offer.tenant().name())).isPresent()) {
             return Answer.of(Verdict.LATER, register().self() + " does not count this tenant among its own");
@@ -78,7 +77,7 @@ final class TenantArrivals implements HostLink.Handler {
         return register().of(tenant.chain()).map(TenantRecord::generation).orElse(0L);
     }
 
-    private Optional<String> obstacleTo(Request request, long promisedToOthers) throws IOException {
+    private Optional<String> obstacleTo(Request request, long promisedToOthers) {
         Path directory = tenants.files().of(request.tenant().name());
         Optional<String> inRegister = register().obstacleTo(request.tenant());
         if (inRegister.isPresent()) {
@@ -86,7 +85,7 @@ final class TenantArrivals implements HostLink.Handler {
         } else if (register().named(request.tenant().name()).isEmpty()
                 && tenants.files().isTaken(request.tenant().name())) {
             return Optional.of(register().self() + " has other files in " + directory);
-        } else if (Files.getFileStore(directory.getParent()).getUsableSpace() - RESERVE_BYTES - promisedToOthers
+        } else if (directory.getParent().toFile().getUsableSpace() - RESERVE_BYTES - promisedToOthers
                 < request.bytes()) {
             return Optional.of(register().self() + " has no room for " + request.bytes() + " bytes");
         }

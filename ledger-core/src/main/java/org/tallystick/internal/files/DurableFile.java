@@ -90,7 +90,7 @@ public final class DurableFile {
 
     private static void syncName(Path file) throws IOException {
         Path directory = file.toAbsolutePath().getParent();
-        if (Files.getFileStore(directory).supportsFileAttributeView("posix")) {
+        if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             // The name, too, must survive a loss of power; only POSIX systems let a directory be synced.
             sync(directory, StandardOpenOption.READ);
         }

@@ -92,6 +92,9 @@ final class BannedCalls extends ArchCondition<JavaClass> {
             ban("java.util.Formatter", NEW).taking().instead(LOCALE),
             ban("java.util.Locale", "getDefault").instead(LOCALE),
             ban("java.time.ZoneId", "systemDefault").instead("name the zone, usually ZoneOffset.UTC"),
+            ban("java.nio.file.Files", "getFileStore")
+                    .in(type -> type.getName().equals("org.tallystick.storage.rocksdb.Directories")) // for a message
+                    .instead("ask the FileSystem or the File; a chroot or a sandbox of systemd has no table of mounts"),
             ban("java.lang.Throwable", "printStackTrace").taking().instead(PRINT),
             ban("java.lang.System", "out", "err", "in", "setOut", "setErr", "setIn")
                     .instead(PRINT),

@@ -9,6 +9,8 @@ import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
@@ -214,6 +216,10 @@ final class Offender {
 
     Object asksForDefaultZone() {
         return ZoneId.systemDefault();
+    }
+
+    Object readsTheTableOfMounts(Path file) throws IOException {
+        return Files.getFileStore(file);
     }
 
     void printsStackTrace(IOException fault) {
