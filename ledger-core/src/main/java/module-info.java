@@ -95,6 +95,8 @@ module org.tallystick.core {
             org.tallystick.application,
             org.tallystick.ballot,
             org.tallystick.signers;
+    exports org.tallystick.internal.lifecycle to
+            org.tallystick.node;
     exports org.tallystick.internal.mempool to
             org.tallystick.testkit;
     exports org.tallystick.internal.node to

@@ -87,7 +87,8 @@ public final class ProofMaker {
     private ProofResult make(ProofRequest request) {
         long head = view.head().height();
         if (head == 0) {
-            return new ProofResult.NotFinalYet("no block above the genesis block is final here; ask again after a call is final");
+            return new ProofResult.NotFinalYet(
+                    "no block above the genesis block is final here; ask again after a call is final");
         }
         What what = request.what();
         if (what instanceof What.BlockAt block) {
@@ -239,9 +240,10 @@ public final class ProofMaker {
         Optional<BlockHeader> subject = reader.header(height);
         OptionalLong trustedFrom = EpochSteps.firstHeight(view.snapshot(), request.sinceEpoch());
         if (trustedFrom.isEmpty()) {
-            return new ProofResult.NotFinalYet("epoch " + request.sinceEpoch() + " has not begun here, the present one is "
-                    + view.head().epochInfo().config().epoch()
-                    + "; give the epoch of the reader's checkpoint, or ask a node that has caught up");
+            return new ProofResult.NotFinalYet(
+                    "epoch " + request.sinceEpoch() + " has not begun here, the present one is "
+                            + view.head().epochInfo().config().epoch()
+                            + "; give the epoch of the reader's checkpoint, or ask a node that has caught up");
         } else if (trustedFrom.getAsLong() > view.head().height()) {
             return new ProofResult.NotFinalYet("no block of epoch " + request.sinceEpoch()
                     + " is final here; an idle ledger makes none, so ask again after the next call is final");

@@ -18,6 +18,7 @@ import org.tallystick.api.SubmitException;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.crypto.KeyFileException;
+import org.tallystick.internal.lifecycle.HostEnvironment;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
 import org.tallystick.signers.DeviceException;
@@ -78,6 +79,8 @@ enum Exit {
             return of(fault.getCause());
         } else if (fault instanceof FileSystemException file) {
             return USAGE.because(file.getFile() + " " + problemOf(file));
+        } else if (fault instanceof NoClassDefFoundError) {
+            return FAILED.because(HostEnvironment.explain(fault).orElseThrow());
         } else if (codeFor(fault) == FAILED) {
             return FAILED.because(SafeText.line(fault.toString()));
         }

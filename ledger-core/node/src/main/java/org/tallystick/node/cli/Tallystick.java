@@ -267,10 +267,9 @@ public final class Tallystick {
 
     /** Runs a command line; turns whatever it throws into a message and an exit code. */
     private int dispatch(String[] words) {
-        CommandLine parser = parser();
         try {
             requireIntact(words);
-            return parseAndRun(parser, words);
+            return parseAndRun(parser(), words);
         } catch (CommandLine.ParameterException e) {
             if (e.getCause() instanceof Exit.CommandFailure ofFile) {
                 return fail(ofFile);

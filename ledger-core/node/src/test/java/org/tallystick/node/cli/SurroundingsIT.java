@@ -96,6 +96,12 @@ class SurroundingsIT extends Terminal {
                 .containsPattern(" ExitOnOutOfMemoryError += false");
     }
 
+    @Test
+    void aReducedRuntimeIsToldWhichModuleItLacks() throws Exception {
+        assertThat(run("JAVA_OPTS='--limit-modules java.logging' tallystick status", Exit.FAILED))
+                .startsWith("tallystick: the Java runtime lacks the module java.sql");
+    }
+
     private void argumentsAreSignedAsTypedOrNotAtAll() throws Exception {
         assertThat(run("LANG= tallystick call notes Echo text=$cafe", Exit.OK)).endsWith("\nCafé\n");
         String height = member("height", "a", "status");
