@@ -147,8 +147,16 @@ final class NodeKeys {
                 OwnerOnlyFile.directory(settings.path(Setting.DIRECTORY));
             }
         } catch (IOException e) {
-            throw settings.wrong(Setting.DIRECTORY, e.getMessage() + " cannot be written");
+            throw unwritableDirectory(e);
         }
+    }
+
+    /** Keeps the cause, by which the program tells a full disk from a wrong setting. */
+    private SettingException unwritableDirectory(IOException cause) {
+        SettingException fault =
+                settings.wrong(Setting.DIRECTORY, settings.path(Setting.DIRECTORY) + " cannot be written: " + cause);
+        fault.initCause(cause);
+        return fault;
     }
 
     /** Makes a random passphrase for a node without keys. For one that has keys, a new one would only hide the loss. */
@@ -160,7 +168,7 @@ final class NodeKeys {
             try {
                 OwnerOnlyFile.create(file, Base64.getUrlEncoder().encode(random), JdkProvider.random());
             } catch (IOException e) {
-                throw settings.wrong(Setting.DIRECTORY, e.getMessage() + " cannot be written");
+                throw unwritableDirectory(e);
             }
         }
         return settings.secret(Setting.PASSPHRASE_FILE);

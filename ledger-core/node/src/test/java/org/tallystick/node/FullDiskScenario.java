@@ -7,6 +7,7 @@ import static org.tallystick.node.TestHost.patiently;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,10 +18,12 @@ import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Genesis;
 import org.tallystick.node.NodeHost.State;
+import org.tallystick.node.cli.Tallystick;
 
 /** What {@link FullDiskIT} does to a host whose directory has a small file system to itself. */
 final class FullDiskScenario {
     private static final String NO_SPACE = "No space left on device";
+    private static final int EXIT_OF_FAILING_DISK = 7;
 
     private final TestHost us;
     private final TestHost other;
@@ -52,6 +55,7 @@ final class FullDiskScenario {
         us.names().forEach(us.host::suspend); // one that runs could give room back at any moment
         fillDisk();
         additionsAreRefusedWhole();
+        commandsBlameTheDiskForKeysThatCannotBeWritten();
 
         Files.delete(filling());
         List.of("busy", "paused", "leaving").forEach(us.host::resume);
@@ -104,6 +108,18 @@ final class FullDiskScenario {
         assertThat(us.settings.file("drafts")).isEmptyDirectory();
         assertThat(us.host.configuration("paused")).doesNotContainKey("quota-mb");
         other.write("coming");
+    }
+
+    private void commandsBlameTheDiskForKeysThatCannotBeWritten() {
+        Path home = us.settings.path(Setting.DIRECTORY);
+        assertFailsByDisk("-d", home.resolveSibling("another").toString(), "init", "another");
+        assertFailsByDisk("-d", home.toString(), "keys", "--new", home.resolve("clerk.p12").toString());
+    }
+
+    private static void assertFailsByDisk(String... words) {
+        StringWriter output = new StringWriter();
+        assertThat(Tallystick.run(output, output, words)).as("%s", output).isEqualTo(EXIT_OF_FAILING_DISK);
+        assertThat(output.toString()).contains(NO_SPACE);
     }
 
     private void tenantsAreSuspendedAndMovedAway(long ofLeaving) throws IOException {

@@ -7,6 +7,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
@@ -40,6 +41,9 @@ enum Exit {
     UNKNOWN("the outcome is not known; look before you repeat it"),
     REJECTED("the ledger rejected or reverted it"),
     OUTPUT_LOST("done, but the output could not be written");
+
+    private static final Set<String> FAULTS_OF_DISK =
+            Set.of("No space left on device", "Disk quota exceeded", "Input/output error");
 
     final String meaning;
 
@@ -78,7 +82,7 @@ enum Exit {
         } else if (fault instanceof CompletionException || fault instanceof ExecutionException) {
             return of(fault.getCause());
         } else if (fault instanceof FileSystemException file) {
-            return USAGE.because(file.getFile() + " " + problemOf(file));
+            return codeFor(file).because(file.getFile() + " " + problemOf(file));
         } else if (fault instanceof NoClassDefFoundError) {
             return FAILED.because(HostEnvironment.explain(fault).orElseThrow());
         } else if (codeFor(fault) == FAILED) {
@@ -112,7 +116,7 @@ enum Exit {
         } else if (fault instanceof RevertedException) {
             return REJECTED;
         } else if (fault instanceof KeyFileException) {
-            return KEYS;
+            return isFailingDisk(fault.getCause()) ? DAMAGED : KEYS;
         } else if (fault instanceof DeviceException) { // not KEYS, after which a service manager gives up
             return NOT_READY;
         } else if (fault instanceof TransportException) {
@@ -127,8 +131,14 @@ enum Exit {
         return isCausedByInput ? USAGE : FAILED;
     }
 
-    /** The JDK reports a wrong name or a missing right by a subclass, and a failed read or write by the class itself. */
+    /**
+     * The JDK reports a failed read or write by a plain {@link IOException}. If a file cannot be made or opened, only the system's
+     * words tell the disk from a wrong name; the launcher's locale keeps them English.
+     */
     private static boolean isFailingDisk(Throwable fault) {
+        if (fault instanceof FileSystemException file) {
+            return file.getReason() != null && FAULTS_OF_DISK.contains(file.getReason());
+        }
         return fault != null && fault.getClass() == IOException.class && !"Is a directory".equals(fault.getMessage());
     }
 }
