@@ -35,10 +35,12 @@ record CallerFiles(Path workingDirectory, Map<String, String> identities, List<C
         identities.computeIfAbsent(word, name -> identify(workingDirectory.resolve(name)));
     }
 
-    /** The file of a name; throws if the name is empty, or means another file here than where it was typed. */
+    /** The file of a name; throws if the name is empty or {@code -}, or means another file here than where it was typed. */
     Path resolve(String name) {
         if (name.isEmpty()) { // as from a variable that is not set; it would mean the working directory
             throw Exit.USAGE.because("the name of a file or directory is empty");
+        } else if (name.equals("-")) { // else a pipe would get the command's sentence in place of a backup
+            throw Exit.USAGE.because("- stands for no stream here; nothing was done. Name a file");
         }
         note(name);
         Path file = workingDirectory.resolve(name);

@@ -59,6 +59,11 @@ class CallerFilesTest {
     }
 
     @Test
+    void aDashIsNotTakenForTheNameOfAFile() {
+        assertThat(outputOf(CallerFiles.in(directory), "backup", "-")).contains("stands for no stream");
+    }
+
+    @Test
     void anEmptyNameIsNotTheWorkingDirectory() {
         assertThat(outputOf(CallerFiles.in(directory), "-d", "", "status")).contains("is empty");
     }
