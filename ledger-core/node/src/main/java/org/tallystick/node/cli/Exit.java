@@ -1,6 +1,10 @@
 package org.tallystick.node.cli;
 
+import java.io.EOFException;
 import java.io.IOException;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -36,7 +40,7 @@ enum Exit {
     IN_USE("the store or a port is in use"),
     CONTRACTS("a jar or a contract's code cannot be used, or differs"),
     DAMAGED("a store or backup is damaged, or the disk fails"),
-    NOT_READY("the node does not run, a key's device is away, or calls cannot become final"),
+    NOT_READY("the node does not run, a key's device or another host is away, or calls cannot become final"),
     ATTENTION("the ledger works, but something needs attention"),
     UNKNOWN("the outcome is not known; look before you repeat it"),
     REJECTED("the ledger rejected or reverted it"),
@@ -121,6 +125,8 @@ enum Exit {
             return NOT_READY;
         } else if (fault instanceof TransportException) {
             return IN_USE;
+        } else if (isOfLostConnection(fault)) {
+            return NOT_READY;
         } else if (isFailingDisk(fault) || isFailingDisk(fault.getCause())) {
             return DAMAGED;
         }
@@ -139,6 +145,21 @@ enum Exit {
         if (fault instanceof FileSystemException file) {
             return file.getReason() != null && FAULTS_OF_DISK.contains(file.getReason());
         }
-        return fault != null && fault.getClass() == IOException.class && !"Is a directory".equals(fault.getMessage());
+        return isPlain(fault)
+                && (fault.getCause() == null ? !"Is a directory".equals(fault.getMessage()) : isFailingDisk(fault.getCause()));
+    }
+
+    private static boolean isPlain(Throwable fault) {
+        return fault != null && fault.getClass() == IOException.class;
+    }
+
+    /** Links between hosts wrap their faults in a plain {@link IOException}. Elsewhere an early end is that of a file. */
+    private static boolean isOfLostConnection(Throwable fault) {
+        Throwable cause = fault.getCause();
+        return cause instanceof SocketException
+                || cause instanceof SocketTimeoutException
+                || cause instanceof UnknownHostException
+                || (cause instanceof EOFException && isPlain(fault))
+                || (isPlain(cause) && isOfLostConnection(cause));
     }
 }

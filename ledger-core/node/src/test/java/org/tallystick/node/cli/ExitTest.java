@@ -2,7 +2,12 @@ package org.tallystick.node.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
 import java.nio.file.FileSystemException;
+import java.security.UnrecoverableKeyException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +28,20 @@ class ExitTest {
 
         assertThat(Exit.of(fault).exit).isEqualTo(expected);
         assertThat(Exit.of(new LedgerException("it cannot be written", fault)).exit).isEqualTo(expected);
+    }
+
+    @Test
+    void aHostThatIsAwayOrAWrongPasswordIsNotBlamedOnTheDisk() {
+        assertThat(codeOfWrapped(new ConnectException())).isEqualTo(Exit.NOT_READY);
+        assertThat(codeOfWrapped(new IOException(new SocketTimeoutException()))).isEqualTo(Exit.NOT_READY);
+        assertThat(codeOfWrapped(new EOFException())).isEqualTo(Exit.NOT_READY);
+        assertThat(codeOfWrapped(new UnrecoverableKeyException())).isEqualTo(Exit.USAGE);
+        assertThat(codeOfWrapped(new IOException("No space left on device"))).isEqualTo(Exit.DAMAGED);
+    }
+
+    /** As the faults of a move and of a key store arrive. */
+    private static Exit codeOfWrapped(Exception cause) {
+        return Exit.of(new LedgerException("it has failed", new IOException(cause))).exit;
     }
 
     @Test
