@@ -113,7 +113,12 @@ final class FullDiskScenario {
     private void commandsBlameTheDiskForKeysThatCannotBeWritten() {
         Path home = us.settings.path(Setting.DIRECTORY);
         assertFailsByDisk("-d", home.resolveSibling("another").toString(), "init", "another");
-        assertFailsByDisk("-d", home.toString(), "keys", "--new", home.resolve("clerk.p12").toString());
+        assertFailsByDisk(
+                "-d",
+                home.toString(),
+                "keys",
+                "--new",
+                home.resolve("clerk.p12").toString());
     }
 
     private static void assertFailsByDisk(String... words) {

@@ -146,7 +146,9 @@ enum Exit {
             return file.getReason() != null && FAULTS_OF_DISK.contains(file.getReason());
         }
         return isPlain(fault)
-                && (fault.getCause() == null ? !"Is a directory".equals(fault.getMessage()) : isFailingDisk(fault.getCause()));
+                && (fault.getCause() == null
+                        ? !"Is a directory".equals(fault.getMessage())
+                        : isFailingDisk(fault.getCause()));
     }
 
     private static boolean isPlain(Throwable fault) {

@@ -27,7 +27,8 @@ class ExitTest {
         FileSystemException fault = new FileSystemException("backup", null, reason);
 
         assertThat(Exit.of(fault).exit).isEqualTo(expected);
-        assertThat(Exit.of(new LedgerException("it cannot be written", fault)).exit).isEqualTo(expected);
+        assertThat(Exit.of(new LedgerException("it cannot be written", fault)).exit)
+                .isEqualTo(expected);
     }
 
     @Test

@@ -1,7 +1,11 @@
 package org.tallystick.node.cli;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.tallystick.node.LedgerTemplate;
@@ -19,5 +23,20 @@ class TemplateCommandTest extends Terminal {
         LedgerTemplate template = LedgerTemplate.load(directory.resolve("towns.json"));
         assertThat(template.genesis("pair", List.of("a")).parameters().heartbeatMs())
                 .isEqualTo(12 * 3_600_000);
+    }
+
+    @Test
+    void ofTwoCommandsThatExtendATemplateAtOnceNeitherLosesItsMember() throws IOException {
+        ok("a", "init a");
+        ok("b", "init b");
+        ok("a", "template towns.json a/card.json=a:1");
+        String extension = "template towns.json b/card.json=b:1 --extend";
+
+        try (FileChannel ofOther = FileChannel.open(directory.resolve(".towns.json.lock"), CREATE, WRITE)) {
+            ofOther.lock();
+            assertThat(type("a", extension).exit()).isEqualTo(Exit.IN_USE);
+        }
+
+        assertThat(ok("a", extension)).contains("Members: 2.");
     }
 }
