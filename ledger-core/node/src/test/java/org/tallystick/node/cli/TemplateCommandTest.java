@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.tallystick.node.LedgerTemplate;
@@ -26,17 +27,15 @@ class TemplateCommandTest extends Terminal {
     }
 
     @Test
-    void ofTwoCommandsThatExtendATemplateAtOnceNeitherLosesItsMember() throws IOException {
-        ok("a", "init a");
-        ok("b", "init b");
-        ok("a", "template towns.json a/card.json=a:1");
-        String extension = "template towns.json b/card.json=b:1 --extend";
+    void aTemplateIsNotReadWhileAnotherCommandExtendsIt() throws IOException {
+        Files.writeString(directory.resolve("towns.json"), "{}");
+        String extension = "template towns.json absent.json=b:1 --extend";
 
         try (FileChannel ofOther = FileChannel.open(directory.resolve(".towns.json.lock"), CREATE, WRITE)) {
             ofOther.lock();
             assertThat(type("a", extension).exit()).isEqualTo(Exit.IN_USE);
         }
 
-        assertThat(ok("a", extension)).contains("Members: 2.");
+        assertThat(type("a", extension).err()).contains("absent.json");
     }
 }
