@@ -31,6 +31,7 @@ import org.tallystick.examples.municipality.requests.RequestOperations.RequestsO
 import org.tallystick.examples.municipality.requests.RequestOperations.ShowBill;
 import org.tallystick.examples.municipality.requests.RequestOperations.ShowInbox;
 import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerException;
 
 /** School costs, questions and complaints. */
 public final class RequestsPart {
@@ -55,6 +56,7 @@ public final class RequestsPart {
         if (!town.isOperator()) {
             return;
         }
+        requirePhotoDecoder(ModuleLayer.boot());
         Access parents = town.holders().eachAtMost(HolderPart.WRITES_PER_MINUTE);
         Access senders = town.shops().or(town.holders());
         Questions questions = new Questions(town);
@@ -124,5 +126,13 @@ public final class RequestsPart {
                         .map(Version::value)
                         .anyMatch(question ->
                                 question.complaint().map(complaints::isOpen).orElse(question.isOpen()));
+    }
+
+    /** A reduced runtime would otherwise fail only at a family's first bill. It cannot even load {@link BillPhotos}. */
+    static void requirePhotoDecoder(ModuleLayer runtime) {
+        if (runtime.findModule("java.desktop").isEmpty()) {
+            throw new LedgerException("the Java runtime lacks the module java.desktop, which reads the photos of bills:"
+                    + " add it to the --add-modules of jlink, or to the image's MODULES");
+        }
     }
 }

@@ -1,6 +1,7 @@
 package org.tallystick.examples.municipality.requests;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Arrays;
 import java.util.stream.IntStream;
@@ -9,6 +10,14 @@ import org.tallystick.examples.municipality.demo.Caseworker;
 
 class BillPhotosTest {
     private final byte[] photo = Caseworker.newPhoto().toArray();
+
+    @Test
+    void aRuntimeWithoutTheDecoderIsToldItsModule() {
+        RequestsPart.requirePhotoDecoder(ModuleLayer.boot());
+
+        assertThatThrownBy(() -> RequestsPart.requirePhotoDecoder(ModuleLayer.empty()))
+                .hasMessageContaining("lacks the module java.desktop");
+    }
 
     @Test
     void aWholeJpegIsAnImage() {
