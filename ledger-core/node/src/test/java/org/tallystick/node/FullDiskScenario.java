@@ -55,6 +55,7 @@ final class FullDiskScenario {
         us.names().forEach(us.host::suspend); // one that runs could give room back at any moment
         fillDisk();
         additionsAreRefusedWhole();
+        fillDisk();
         commandsBlameTheDiskForKeysThatCannotBeWritten();
 
         Files.delete(filling());
