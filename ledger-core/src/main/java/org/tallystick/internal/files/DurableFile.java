@@ -12,6 +12,8 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Objects;
 
 /** Makes files that appear whole or not at all, for any thread, interrupted or not. Also opens those of users. */
 public final class DurableFile {
@@ -28,7 +30,8 @@ public final class DurableFile {
      * Makes a file, which is on the disk when this returns.
      *
      * @param draft where the content is written first: in the same directory, replaced if it exists, removed afterwards
-     * @throws FileAlreadyExistsException when the file exists, which stays as it is
+     * @throws FileAlreadyExistsException when the file exists, which stays as it is; or when another writer has meanwhile put its own
+     *     draft in the place of this one
      */
     public static void create(Path file, Path draft, Content content) throws IOException {
         write(file, draft, content, false);
@@ -60,6 +63,7 @@ public final class DurableFile {
     }
 
     private static void write(Path file, Path draft, Content content, boolean replaces) throws IOException {
+        boolean isTakenOver = false;
         try {
             // Unlike a channel, a stream stays open when its thread is interrupted.
             try (OutputStream out = Files.newOutputStream(
@@ -67,8 +71,13 @@ public final class DurableFile {
                     StandardOpenOption.CREATE,
                     StandardOpenOption.TRUNCATE_EXISTING,
                     LinkOption.NOFOLLOW_LINKS)) {
+                Object own = fileKeyOf(draft);
                 content.writeTo(out);
                 sync(draft, StandardOpenOption.WRITE);
+                isTakenOver = !Objects.equals(own, fileKeyOf(draft));
+            }
+            if (isTakenOver) {
+                throw new FileAlreadyExistsException(file.toString(), null, "another writer is making it");
             }
             if (replaces) {
                 Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
@@ -76,9 +85,17 @@ public final class DurableFile {
                 publish(draft, file);
             }
         } finally {
-            Files.deleteIfExists(draft);
+            if (!isTakenOver) {
+                Files.deleteIfExists(draft);
+            }
         }
         syncName(file);
+    }
+
+    /** Tells a file from a later one of its name, as long as it is open. Null where the system has no such key. */
+    private static Object fileKeyOf(Path file) throws IOException {
+        return Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
+                .fileKey();
     }
 
     /** As {@link #replace}, for a draft that other code has written and closed. */

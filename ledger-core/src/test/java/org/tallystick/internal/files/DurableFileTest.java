@@ -9,6 +9,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class DurableFileTest {
@@ -47,6 +49,22 @@ class DurableFileTest {
         }
 
         assertThat(Files.readString(draft)).isEqualTo("first\nsecond\n");
+    }
+
+    /** As when two nodes write their backups to one name on a shared volume. */
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "its files have no keys")
+    void aDraftThatAnotherWriterHasTakenOverIsNeitherPublishedNorRemoved() {
+        Path backup = file.resolveSibling("backup");
+        DurableFile.Content overtaken = out -> {
+            Files.delete(draft);
+            Files.writeString(draft, "half of the other's");
+        };
+
+        assertThatThrownBy(() -> DurableFile.create(backup, draft, overtaken)).hasMessageContaining("another writer");
+
+        assertThat(backup).doesNotExist();
+        assertThat(draft).hasContent("half of the other's");
     }
 
     @Test
