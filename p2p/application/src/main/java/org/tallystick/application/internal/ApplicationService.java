@@ -69,7 +69,7 @@ public final class ApplicationService implements LedgerService, WebApplication {
         this.lanes = new CallerLanes(workers, WORKERS_FOR_A_KEY);
         this.documentLane = new CallerLanes(workers, WORKERS_FOR_DOCUMENTS);
         OrderRunner runner = new OrderRunner(kit, kit.ordersOf(kit.organisation()));
-        this.orderChores = new SeparateChores<>(order -> runner.choreOf(order, PAUSE), System::nanoTime);
+        this.orderChores = new SeparateChores<>(order -> runner.choreOf(order, PAUSE), kit::now);
     }
 
     /** Has an application define itself, and adds it to a node that is not open yet. */

@@ -73,13 +73,11 @@ final class DossierIndex {
      * unique value be taken twice, or an erasure overlook a dossier. Callers are not told which version it is.
      */
     Optional<String> warning() {
-        return undelivered.map(status ->
-                ("Searches wait for version %d of dossier %s, which is the attachment %s. Bring back one of its"
-                                + " holders. If no holder has it any more, have the governors erase that attachment.")
-                        .formatted(
-                                status.id().number(),
-                                status.id().dossier().id(),
-                                status.stored().commitment()));
+        return undelivered.map(
+                status -> "Searches wait for version " + status.id().number() + " of dossier "
+                        + status.id().dossier().id() + ", which is the attachment "
+                        + status.stored().commitment()
+                        + ". Bring back one of its holders. If no holder has it any more, have the governors erase that attachment.");
     }
 
     /** Whether the last look found the cursor at a change. It asks no database; a request always does, and so notices a restore. */

@@ -1,12 +1,14 @@
 package org.tallystick.application.internal;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * The same work for each of several things, in turns on one thread. Work that fails has its own pause and its own warning, so it
@@ -18,15 +20,20 @@ final class SeparateChores<K> {
     private static final int MAX_NAMED = 5;
 
     private final Function<K, Chore> choreOf;
-    private final LongSupplier nanoTime;
+    private final Supplier<Instant> clock;
     private final Map<K, Retry> failing = new LinkedHashMap<>();
     private volatile List<String> warnings = List.of();
 
-    private record Retry(Chore chore, long dueNanos) {}
+    private record Retry(Chore chore, Instant failedAt) {
+        /** Also when the clock has been set back. */
+        boolean isDueAt(Instant now) {
+            return Duration.between(failedAt, now).abs().compareTo(chore.nextPause()) >= 0;
+        }
+    }
 
-    SeparateChores(Function<K, Chore> choreOf, LongSupplier nanoTime) {
+    SeparateChores(Function<K, Chore> choreOf, Supplier<Instant> clock) {
         this.choreOf = choreOf;
-        this.nanoTime = nanoTime;
+        this.clock = clock;
     }
 
     /** Attempts the work for each thing whose pause is over, forgets things that are not listed, and says whether any has more to do. */
@@ -37,7 +44,7 @@ final class SeparateChores<K> {
             Retry retry = failing.get(thing);
             if (retry == null) {
                 hasMore |= attempt(thing, choreOf.apply(thing));
-            } else if (nanoTime.getAsLong() - retry.dueNanos() >= 0) {
+            } else if (retry.isDueAt(clock.get())) {
                 hasMore |= attempt(thing, retry.chore());
             }
         }
@@ -53,9 +60,7 @@ final class SeparateChores<K> {
     private boolean attempt(K thing, Chore chore) {
         boolean hasMore = chore.attempt();
         if (chore.warning().isPresent()) {
-            failing.put(
-                    thing,
-                    new Retry(chore, nanoTime.getAsLong() + chore.nextPause().toNanos()));
+            failing.put(thing, new Retry(chore, clock.get()));
         } else {
             failing.remove(thing);
         }

@@ -3,6 +3,7 @@ package org.tallystick.application.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -14,7 +15,7 @@ class SeparateChoresTest {
     private final Set<String> broken = new HashSet<>();
     private final List<String> attempts = new ArrayList<>();
     private Duration now = Duration.ZERO;
-    private final SeparateChores<String> chores = new SeparateChores<>(this::choreOf, () -> now.toNanos());
+    private final SeparateChores<String> chores = new SeparateChores<>(this::choreOf, () -> Instant.EPOCH.plus(now));
 
     private Chore choreOf(String thing) {
         return new Chore("run " + thing, Duration.ofSeconds(1), () -> {
@@ -53,6 +54,17 @@ class SeparateChoresTest {
         }
 
         assertThat(secondsOfAttempts).containsExactly(0L, 2L, 6L, 14L);
+    }
+
+    @Test
+    void aClockThatIsSetBackDoesNotLengthenAPause() {
+        broken.add("a");
+        chores.turn(List.of("a"));
+
+        now = Duration.ofHours(-1);
+        chores.turn(List.of("a"));
+
+        assertThat(attempts).containsExactly("a", "a");
     }
 
     @Test
