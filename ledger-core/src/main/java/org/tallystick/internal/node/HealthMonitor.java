@@ -26,6 +26,7 @@ import org.tallystick.internal.sync.SnapshotProgress;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
+import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.consensus.EngineStatus;
@@ -254,7 +255,7 @@ record HealthMonitor(
     /** Before the first block, validators vote only once they have confirmed one another's empty journals. */
     private boolean foundersHaveJustMet(ValidatorSet validators, long height) {
         return height == 0
-                && syncer.presence().hasGainedPeerLately()
+                && validators.validators().stream().map(Validator::node).anyMatch(syncer.presence()::hasJustConnected)
                 && validators.validators().stream().noneMatch(validator -> isGone(validator.node()));
     }
 

@@ -27,12 +27,12 @@ public final class Presence {
     private static final BitSet NONE = new BitSet();
 
     private final Map<NodeId, Long> lastHeard = new ConcurrentHashMap<>(); // in which round; of the connected peers
+    private final Map<NodeId, Long> connectedIn = new ConcurrentHashMap<>(); // which round; of the connected peers
     private final Map<NodeId, BitSet> reports = new ConcurrentHashMap<>(); // of the connected peers
     private final Map<NodeId, Long> heights = new ConcurrentHashMap<>(); // of those reports
     private final Set<NodeId> idle = ConcurrentHashMap.newKeySet(); // by those reports
     private final AtomicLong round = new AtomicLong();
     private volatile long lastLoss = Long.MIN_VALUE / 2; // the round in which a peer last disconnected
-    private volatile long lastGain = Long.MIN_VALUE / 2; // the round in which a peer last connected
 
     /** Begins a round, and returns its number. */
     public long nextRound() {
@@ -40,12 +40,13 @@ public final class Presence {
     }
 
     void connected(NodeId peer) {
-        lastGain = round.get();
+        connectedIn.put(peer, round.get());
         lastHeard.put(peer, round.get());
     }
 
     void disconnected(NodeId peer) {
         lastLoss = round.get();
+        connectedIn.remove(peer);
         lastHeard.remove(peer);
         reports.remove(peer);
         heights.remove(peer);
@@ -103,9 +104,9 @@ public final class Presence {
         return round.get() - lastLoss <= MAX_SILENT_ROUNDS;
     }
 
-    /** Whether a peer has connected within about the last five seconds. */
-    public boolean hasGainedPeerLately() {
-        return round.get() - lastGain <= INTRODUCTION_ROUNDS;
+    /** Whether this peer's connection is less than about five seconds old. */
+    public boolean hasJustConnected(NodeId peer) {
+        return round.get() - connectedIn.getOrDefault(peer, Long.MIN_VALUE / 2) <= INTRODUCTION_ROUNDS;
     }
 
     private BitSet heard(ValidatorSet validators, NodeId self, boolean votes) {

@@ -144,14 +144,29 @@ class HealthTest {
 
     @Test
     void foundersThatCannotReachEachOtherAreNamedAfterAWhile() {
-        make(SimRuns.nodes(), 0);
-        for (int a = 1; a < 4; a++) {
-            for (int b = 1; b < 4; b++) {
+        startWithLinksToTheFirstOnly(0);
+        awaitHealth(without(1, "v1", "v2", "v3"), 8 * SECOND, 0);
+    }
+
+    @Test
+    void anObserverThatKeepsRestartingHidesNoMissingQuorumOfFounders() {
+        startWithLinksToTheFirstOnly(1);
+        for (int restart = 0; restart < 4; restart++) {
+            cluster.crash(4);
+            cluster.start(4);
+            cluster.run(2 * SECOND);
+        }
+        assertThat(health(0)).matches(without(1, "v1", "v2", "v3"));
+    }
+
+    private void startWithLinksToTheFirstOnly(int observers) {
+        make(SimRuns.nodes(), observers);
+        for (int a = 1; a < 4 + observers; a++) {
+            for (int b = 1; b < 4 + observers; b++) {
                 cluster.network().link(a, b).setBlocked(true);
             }
         }
         cluster.startAll();
-        awaitHealth(without(1, "v1", "v2", "v3"), 8 * SECOND, 0);
     }
 
     @Test
