@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -42,11 +44,35 @@ public final class DurableFile {
         write(file, draft, content, true);
     }
 
-    /** Adds a line to a file, or makes one with it. It is on the disk when this returns; a crash before that can leave a part. */
+    /**
+     * Adds a line to a file, or makes one with it. It is on the disk when this returns. A full disk leaves no part of it, but a crash
+     * can.
+     */
     public static void appendLine(Path file, String line) throws IOException {
-        Files.writeString(file, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        append(file, out -> out.write((line + "\n").getBytes(StandardCharsets.UTF_8)));
+    }
+
+    static void append(Path file, Content content) throws IOException {
+        try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+            long sizeBefore = Files.size(file);
+            try {
+                content.writeTo(out);
+            } catch (IOException e) {
+                truncate(file, sizeBefore);
+                throw e;
+            }
+        }
         sync(file, StandardOpenOption.WRITE);
         syncName(file);
+    }
+
+    private static void truncate(Path file, long size) throws IOException {
+        Interrupts.shield(() -> {
+            try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+                channel.truncate(size);
+                return null;
+            }
+        });
     }
 
     /**
@@ -107,9 +133,14 @@ public final class DurableFile {
 
     private static void syncName(Path file) throws IOException {
         Path directory = file.toAbsolutePath().getParent();
-        if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            // The name, too, must survive a loss of power; only POSIX systems let a directory be synced.
-            sync(directory, StandardOpenOption.READ);
+        if (!directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            return; // only POSIX systems let a directory be synced
+        }
+        try {
+            sync(directory, StandardOpenOption.READ); // the name, too, must survive a loss of power
+        } catch (AccessDeniedException e) {
+            // A drop box cannot be opened. File systems with a journal commit a file's name together with the file.
+            sync(file, StandardOpenOption.WRITE);
         }
     }
 

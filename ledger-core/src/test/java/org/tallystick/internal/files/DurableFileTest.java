@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -49,6 +50,19 @@ class DurableFileTest {
         }
 
         assertThat(Files.readString(draft)).isEqualTo("first\nsecond\n");
+    }
+
+    /** Half a setting can be a valid one, such as an address with a shorter port. */
+    @Test
+    void aFullDiskLeavesNoPartOfALine() {
+        DurableFile.Content cutShort = out -> {
+            out.write("peers=breda.example:303".getBytes(StandardCharsets.UTF_8));
+            throw new IOException("No space left on device");
+        };
+
+        assertThatThrownBy(() -> DurableFile.append(file, cutShort)).hasMessage("No space left on device");
+
+        assertThat(file).hasContent("the old content");
     }
 
     /** As when two nodes write their backups to one name on a shared volume. */

@@ -33,6 +33,10 @@ class SurroundingsIT extends Terminal {
         }
         """;
 
+    /** Root reads every directory, unless it gives up its capabilities. */
+    private static final String PLAIN_USER =
+            System.getProperty("user.name").equals("root") ? "setpriv --bounding-set=-all " : "";
+
     /** Scripts have the command {@code tallystick}, and {@code $cafe} for "Café" in UTF-8. */
     private ProcessBuilder shell(String script) throws IOException {
         Path bin = Files.createDirectories(directory.resolve("bin"));
@@ -84,6 +88,7 @@ class SurroundingsIT extends Terminal {
         run("mv a/store old && cat whole | tallystick restore /dev/stdin", Exit.OK);
         assertThat(ofKilledRestore.getParent()).doesNotExist();
         relativeNamesStayInAWorkingDirectoryThatCannotBeListed();
+        aFileIsWrittenIntoADirectoryThatCannotBeListed();
         assertThat(run("TALLYSTICK_DATABASE_URL='jdbc:postgresql://host?password=hunter2' tallystick run", Exit.USAGE))
                 .contains("database.url")
                 .doesNotContain("hunter2");
@@ -114,13 +119,19 @@ class SurroundingsIT extends Terminal {
         assertThat(member("height", "a", "status")).isEqualTo(height);
     }
 
-    /** Root reads every directory, unless it gives up its capabilities. */
     private void relativeNamesStayInAWorkingDirectoryThatCannotBeListed() throws Exception {
-        String plainUser = System.getProperty("user.name").equals("root") ? "setpriv --bounding-set=-all " : "";
         assertThat(run(
-                        "mkdir -m 300 drop && cd drop && trap 'chmod 700 .' EXIT && " + plainUser + "tallystick keys",
+                        "mkdir -m 300 drop && cd drop && trap 'chmod 700 .' EXIT && " + PLAIN_USER + "tallystick keys",
                         Exit.USAGE))
                 .contains("/drop/a/node.p12");
+    }
+
+    private void aFileIsWrittenIntoADirectoryThatCannotBeListed() throws Exception {
+        run(
+                "mkdir -m 300 inbox && trap 'chmod 700 inbox' EXIT && " + PLAIN_USER
+                        + "tallystick template inbox/towns.json a/card.json=127.0.0.1:1",
+                Exit.OK);
+        assertThat(directory.resolve("inbox/towns.json")).isNotEmptyFile();
     }
 
     private void commandsTakeTheCollectorThatWasChosenForTheNode() throws Exception {
