@@ -1,17 +1,13 @@
 package org.tallystick.examples.municipality.agreements;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.lang.reflect.Proxy;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import org.tallystick.application.Clerk;
-import org.tallystick.application.Operation;
 import org.tallystick.examples.municipality.BenchOrganisation;
 import org.tallystick.examples.municipality.BenchRegion;
+import org.tallystick.examples.municipality.RefusingClerk;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
 import org.tallystick.examples.municipality.demo.TermsBuilder;
 
@@ -43,17 +39,9 @@ class WordingRenewalTest {
             BenchTerms.agree(form.rate("Adviser", 8_500).build(), client, gouda);
         }
         region.advanceTo(region.today().plusYears(2));
-        AtomicInteger attempts = new AtomicInteger();
-        Clerk refusing = (Clerk) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {Clerk.class}, (self, method, arguments) -> {
-                    attempts.incrementAndGet();
-                    throw Operation.refusal("AwaitsErasure");
-                });
         WordingRenewal renewal = new WordingRenewal(gouda.organisation(), new Agreements(gouda.organisation()));
 
-        assertThatThrownBy(() -> renewal.run(refusing)).hasMessage("AwaitsErasure");
-
-        assertThat(attempts).hasValue(2);
+        assertThat(RefusingClerk.attemptsOf(renewal::run)).isEqualTo(2);
     }
 
     @Test

@@ -15,6 +15,7 @@ import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceRow;
 import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
+import org.tallystick.examples.municipality.RefusingClerk;
 import org.tallystick.examples.municipality.agreements.BenchTerms;
 import org.tallystick.examples.municipality.care.BenchCare.BenchCase;
 import org.tallystick.examples.municipality.care.CareBilling.CareToBill;
@@ -40,6 +41,11 @@ class CareBillingTest {
 
     private static Amount quarters(int count) {
         return Amount.of(count * BenchCare.CENTS_A_QUARTER);
+    }
+
+    private CareBilling billingOfHome() {
+        Kit kit = bench.home.organisation().kit();
+        return new CareBilling(kit, new CareCases(kit), new CareParties(kit), new BilledCare(kit));
     }
 
     private void closeThree(int from) {
@@ -190,10 +196,19 @@ class CareBillingTest {
     }
 
     @Test
+    void aCaseThatCannotBeFiledAwayHoldsUpNoOther() {
+        bench.closed(2, 10);
+        Hash work = bench.submit();
+        bench.home.setAway(true);
+        bench.decide(bench.insurer, WorkDecision.ACCEPT, work);
+
+        assertThat(RefusingClerk.attemptsOf(billingOfHome()::fileAway)).isEqualTo(3);
+    }
+
+    @Test
     void aCaseWhoseStatementIsDisputedWhileTheTaskLooksIsNotFiledAway() {
         bench.closed(2, 10);
-        Kit kit = bench.home.organisation().kit();
-        CareBilling billing = new CareBilling(kit, new CareCases(kit), new CareParties(kit), new BilledCare(kit));
+        CareBilling billing = billingOfHome();
         bench.region.race().atEveryStep(race -> {
             Hash work = bench.submit();
 

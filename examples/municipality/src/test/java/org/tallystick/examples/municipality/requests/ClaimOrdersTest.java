@@ -23,6 +23,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.BenchPeople;
 import org.tallystick.examples.municipality.BenchPeople.Family;
 import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.RefusingClerk;
 import org.tallystick.examples.municipality.Trade;
 import org.tallystick.examples.municipality.demo.Caseworker;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
@@ -167,6 +168,16 @@ class ClaimOrdersTest {
 
         assertThat(inbox()).isEmpty();
         assertThat(town.warnings(town.officer(entry(trip(100))))).doesNotContain("AgainstAdvice");
+    }
+
+    @Test
+    void aRequestThatCannotBeClosedHoldsUpNoOther() {
+        town.officer(entry(trip(100)));
+        town.officer(entry(trip(200)));
+        town.advance(Duration.ofDays(15));
+        ClaimOrders orders = new ClaimOrders(town.town(), new Claims(town.town()));
+
+        assertThat(RefusingClerk.attemptsOf(orders::closeSettled)).isEqualTo(2);
     }
 
     @Test
