@@ -2,10 +2,12 @@ package org.tallystick.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.microsoft.playwright.CDPSession;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +56,15 @@ class TownHolderIT extends TownBrowser {
     private static void dropStorage(Page page) {
         page.evaluate("() => { localStorage.clear(); sessionStorage.clear(); }");
         page.reload();
+    }
+
+    /** Changes the first digit of the sealed letter in the town's answer. */
+    private static void alterSeal(Route route) {
+        JsonObject standing = JsonParser.parseString(route.fetch().text()).getAsJsonObject();
+        String seal = standing.get("sealedLetter").getAsString();
+        standing.addProperty("sealedLetter", (seal.startsWith("0") ? "1" : "0") + seal.substring(1));
+        route.fulfill(
+                new Route.FulfillOptions().setContentType("application/json").setBody(standing.toString()));
     }
 
     @ParameterizedTest
@@ -139,6 +150,10 @@ class TownHolderIT extends TownBrowser {
         Page next = open("holder");
         enter(next, code);
         look(next, "Is dit de telefoon", "which-phone");
+        next.route("**/app/LetterStanding", TownHolderIT::alterSeal);
+        press(next, "Nee, stop de oude telefoon");
+        look(next, "Onze kopie van uw brief is beschadigd", "altered-seal");
+        next.unrouteAll();
         press(next, "Nee, stop de oude telefoon");
         assertThat(keepCode(next)).isNotEqualTo(code);
         read(next, "Kosten terugvragen");
