@@ -275,6 +275,19 @@ class StaffSignInTest {
         assertThat(staffOf(signedIn(TOWN, "Wim"))).isEqualTo(wim);
     }
 
+    /** The mark is final one block before the roles are revoked, or longer if the lists are behind. */
+    @Test
+    void aSupervisorWhoseRolesAreNotYetRevokedDoesNotShortenTheOwnShutOut() {
+        persons = persons.with("Otto", "heads");
+        ApplicationClient otto = signedIn(TOWN, "Otto");
+        Hash person = staffOf(otto).person();
+        Holder mark = new Holder(StaffRoles.SHUT_OUT, new AccountId(person), "Assen");
+        Terms year = new Terms(Optional.of(town.now().plus(Duration.ofDays(365))), Amount.ZERO);
+        nodes.decide(List.of(new GrantToGuest(mark, year)));
+
+        assertRefused(otto, new ShutOut(person, 1), "NotAllowed");
+    }
+
     @Test
     void withoutASupervisorNobodyLocksOutAllColleagues() {
         persons = persons.with("Rogue", "heads").with("Ivo", "heads").with("Jet", "heads");

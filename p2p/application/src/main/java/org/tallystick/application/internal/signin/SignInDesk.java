@@ -141,7 +141,8 @@ public final class SignInDesk {
         signInKey.send(List.of(roles.signOut(key)));
     }
 
-    public void shutOut(ShutOut shutOut, WriteRequest request) {
+    public synchronized void shutOut(ShutOut shutOut, WriteRequest request) {
+        requireCallerNotShutOut(request);
         Operation.require(shutOut.days() >= 1 && shutOut.days() <= MAX_DAYS_SHUT_OUT, "OutOfRange");
         Operation.require(lists.isEnrolled(shutOut.person()), "NotFound");
         request.call(roles.shutOut(shutOut.person(), kit.now().plus(Duration.ofDays(shutOut.days()))));
@@ -155,10 +156,18 @@ public final class SignInDesk {
         shutOut(wish, request);
     }
 
-    public void letBackIn(LetBackIn letBackIn, WriteRequest request) {
-        // Between the mark and the revocations a person still has the roles.
+    public synchronized void letBackIn(LetBackIn letBackIn, WriteRequest request) {
+        requireCallerNotShutOut(request);
         Operation.require(!request.staff().orElseThrow().person().equals(letBackIn.person()), "NotAllowed");
         request.call(roles.letBackIn(letBackIn.person()));
+    }
+
+    /**
+     * Between the mark and the revocations a person still has the roles, and could shorten the mark or shut its author out. Marks
+     * change only under this object's lock, so none comes between this check and the call.
+     */
+    private void requireCallerNotShutOut(WriteRequest request) {
+        Operation.require(!isShutOut(request.staff().orElseThrow().person()), "NotAllowed");
     }
 
     public void vouch(SubmitVouching write, WriteRequest request) {

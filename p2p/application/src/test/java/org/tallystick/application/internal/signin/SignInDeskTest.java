@@ -100,6 +100,18 @@ class SignInDeskTest {
         assertThat(sent).containsExactly(roles.letBackIn(BRAM));
     }
 
+    /** Between the mark and the revocations a person still has the roles. */
+    @Test
+    void aPersonWhoIsJustBeingShutOutChangesNoShutOut() {
+        marks = List.of(new Held(
+                roles.mark(ANNA), new AccessContract.Terms(Optional.of(NOW.plusSeconds(1)), Amount.ZERO), true));
+
+        assertRefused(() -> desk.shutOut(new ShutOut(ANNA, 1), ofAnna), "NotAllowed");
+        assertRefused(() -> desk.shutOut(new ShutOut(BRAM, 366), ofAnna), "NotAllowed");
+        assertRefused(() -> desk.shutOutColleague(new ShutOut(BRAM, 366), ofAnna), "NotAllowed");
+        assertRefused(() -> desk.letBackIn(new LetBackIn(BRAM), ofAnna), "NotAllowed");
+    }
+
     @Test
     void theDeviceOfAColleagueGoesOnlyDuringAShutOutByAThirdPerson() {
         ThrowingCallable withdrawal = () -> desk.withdraw(new RetireDevice(BRAMS_DEVICE), ofAnna);
