@@ -75,6 +75,7 @@ record CardRules(EntitlementTables tables, Authority authority) {
         Plan plan = tables.plan(context, right.scheme());
         Amount cents = spendableCents(plan, amount);
         authority.issuer(context, right.scheme().name(), cents);
+        RightRules.requireSameFamily(context, id);
         requireIssuing(context, plan);
         require(!right.blocked(), new Blocked());
         requireAtMost(cents, right.free(), new NotEnoughLeft());

@@ -44,6 +44,7 @@ record ClaimRules(EntitlementTables tables, Authority authority, BookingRules bo
     void enter(EnterBill call, CallContext context) throws ContractRevert {
         Scheme scheme = tables.right(context, call.bill().right()).scheme();
         authority.issuer(context, scheme.name(), inCents(tables.plan(context, scheme), call.amount()));
+        RightRules.requireSameFamily(context, call.bill().right());
         open(context, call.bill(), call.product(), call.amount(), Basis.ORDER);
     }
 

@@ -48,6 +48,7 @@ import org.tallystick.model.Amount;
 record RightRules(EntitlementTables tables, Authority authority, CardRules cards) {
     private static final String BLOCK = "block";
     private static final String LETTER = "letter";
+    private static final String RELEASE = "release";
 
     void issue(Issue call, CallContext context) throws ContractRevert {
         Plan plan = tables.plan(context, call.scheme());
@@ -117,6 +118,7 @@ record RightRules(EntitlementTables tables, Authority authority, CardRules cards
     void issueLetter(IssueLetter call, CallContext context) throws ContractRevert {
         Right right = tables.right(context, call.right());
         authority.issuer(context, right.scheme().name(), right.budget().granted());
+        requireSameFamily(context, call.right());
         LetterId id = new LetterId(call.right(), call.parent());
         Optional<Letter> old = tables.letters().get(context, id);
         context.requireNotOvertaken(endOf(call.key()), tables.rights().stateKey(call.right()));
@@ -155,6 +157,12 @@ record RightRules(EntitlementTables tables, Authority authority, CardRules cards
                 new MoneyUnderWay());
         revoke(context, new LetterId(call.right(), Parent.FIRST));
         revoke(context, new LetterId(call.right(), Parent.SECOND));
+        context.noteAct(RELEASE, call.right().hash().toBytes());
+    }
+
+    /** An order from before a release was meant for the former family, which has the letter, the paper or the bill. */
+    static void requireSameFamily(CallContext context, AccountId right) throws ContractRevert {
+        context.requireNotOvertaken(RELEASE, right.hash().toBytes());
     }
 
     private void revoke(CallContext context, LetterId id) throws ContractRevert {

@@ -10,11 +10,17 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.approvals.ApprovalsContract.Run;
 import org.tallystick.contract.approvals.ApprovalsContract.StepFailure;
+import org.tallystick.contracts.entitlement.PaymentRecords.Bill;
+import org.tallystick.contracts.entitlement.PaymentRecords.EnterBill;
 import org.tallystick.contracts.entitlement.RightRecords.BlockRight;
 import org.tallystick.contracts.entitlement.RightRecords.Correct;
 import org.tallystick.contracts.entitlement.RightRecords.Ground;
+import org.tallystick.contracts.entitlement.RightRecords.IssueCard;
+import org.tallystick.contracts.entitlement.RightRecords.IssueCoupon;
 import org.tallystick.contracts.entitlement.RightRecords.IssueLetter;
+import org.tallystick.contracts.entitlement.RightRecords.Medium;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
+import org.tallystick.contracts.entitlement.RightRecords.ReleaseRight;
 import org.tallystick.contracts.entitlement.RightRecords.RevokeLetter;
 import org.tallystick.contracts.entitlement.RightRecords.UnblockRight;
 import org.tallystick.contracts.entitlement.SchemeRecords.Admit;
@@ -28,7 +34,9 @@ import org.tallystick.contracts.entitlement.SchemeRecords.SetState;
 import org.tallystick.contracts.entitlement.SchemeRecords.State;
 import org.tallystick.contracts.entitlement.SchemeRecords.Suspend;
 import org.tallystick.contracts.entitlement.SchemeRecords.Terms;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
+import org.tallystick.model.Hash;
 
 /** An approved order waits while others act, and then runs. */
 class StaleOrdersTest extends TownBench {
@@ -112,5 +120,19 @@ class StaleOrdersTest extends TownBench {
                 },
                 lost);
         assertOvertaken(() -> order(new IssueLetter(child, Parent.SECOND, bench.account("new letter"))), lost);
+    }
+
+    /** The former family has the paper and the letter already, and they would open the right of the next one. */
+    @Test
+    void itGivesNoFormerFamilyAWayToARightThatWasReleasedSince() throws Exception {
+        ThrowingCallable release = () -> order(new ReleaseRight(child, 0));
+        AccountId paper = bench.account("paper");
+        assertOvertaken(release, new IssueCoupon(possession(paper, child, Medium.COUPON), cents(100)));
+        assertOvertaken(release, new IssueCard(possession(paper, child, Medium.CARD), cents(100), cents(100), pinKey));
+        assertOvertaken(release, new IssueLetter(child, Parent.SECOND, paper));
+        assertOvertaken(release, new EnterBill(new Bill(child, Hash.ZERO), BICYCLE, cents(100)));
+
+        bench.orderAll(ISSUERS, new ReleaseRight(child, 0), new IssueLetter(child, Parent.FIRST, paper));
+        coupon("coupon of the next family", 100);
     }
 }
