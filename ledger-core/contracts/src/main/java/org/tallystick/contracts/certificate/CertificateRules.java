@@ -43,11 +43,16 @@ import org.tallystick.model.Hash;
 
 /** The calls of {@link Certificates}. What can make a certificate valid needs two persons; what ends one needs only one. */
 record CertificateRules(CertificateTables tables) {
+    private static final String DEFINITION = "definition";
+    private static final String THEFT = "theft";
+
     int define(Define call, CallContext context) throws ContractRevert {
         Definition definition = call.definition();
         requireOrder(context, definition.issuer(), 1);
         CertificateForm.check(definition);
         KindName name = new KindName(definition.issuer(), definition.name());
+        context.requireNotOvertaken(DEFINITION, tables.latest().stateKey(name));
+        context.noteAct(DEFINITION, tables.latest().stateKey(name));
         int version = tables.latestKind(context, name).map(Kind::version).orElse(0) + 1;
         int number = tables.counts(context).kinds() + 1;
         tables.kinds().put(context, number, new Kind(number, version, definition));
@@ -61,6 +66,7 @@ record CertificateRules(CertificateTables tables) {
         KeyTerms terms = call.terms();
         requireOrder(context, terms.issuer(), 1);
         CertificateForm.check(terms, context.timestamp());
+        context.requireNotOvertaken(THEFT, Bytes.utf8(terms.issuer())); // it may have lain beside the stolen key
         Point point = new Point(terms.publicKey());
         Optional<Integer> known = tables.numbers().get(context, point);
         if (known.isPresent()) { // or a stolen key could come back under a new number
@@ -88,6 +94,7 @@ record CertificateRules(CertificateTables tables) {
         requireRevoker(context, key, 0);
         if (key.stolen().isEmpty()) {
             endSigning(context, key, Optional.of(context.timestamp()));
+            context.noteAct(THEFT, Bytes.utf8(key.terms().issuer()));
             context.emit(new KeyStolen(key.number()));
         }
     }

@@ -94,6 +94,32 @@ class CertificateRulesTest extends CertifiersBench {
         assertThat(bench.query(new NumberOf(new Point(terms.publicKey())))).contains(key);
     }
 
+    /** The thief of one key has the next one too, if it lay beside it. */
+    @Test
+    void anOrderFromBeforeATheftAdmitsNoKey() throws Exception {
+        int key = admit();
+        ApprovalsContract.Run waiting = bench.approve(OFFICE, new AdmitKey(terms("delft")));
+        bench.call(service, new ReportStolen(key));
+        assertOvertaken(waiting);
+
+        ApprovalsContract.Run later = bench.approve(OFFICE, new AdmitKey(terms("delft")));
+        bench.call(service, new ReportStolen(key));
+        assertThat(bench.call(service, later).failure()).isEmpty();
+    }
+
+    @Test
+    void anOldOrderReplacesNoLaterDefinition() throws Exception {
+        ApprovalsContract.Run waiting = bench.approve(OFFICE, new Define(extract("delft", NAME, BORN)));
+        order(new Define(extract("delft", BORN, NAME)));
+
+        assertOvertaken(waiting);
+    }
+
+    private void assertOvertaken(ApprovalsContract.Run step) throws ContractRevert {
+        assertThat(bench.call(service, step).failure().map(ApprovalsContract.StepFailure::code))
+                .contains("overtaken");
+    }
+
     @Test
     void retiringEndsTheSigningOnceAndATheftCanStillBeReported() throws Exception {
         int key = admit();
