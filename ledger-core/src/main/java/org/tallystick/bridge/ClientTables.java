@@ -27,7 +27,7 @@ record ClientTables(
         StateMap<Hash, String> names,
         StateMap<Hash, Bytes> offers,
         StateMap<EpochKey, Epoch> epochs) {
-    private static final String FREEZE = "freeze";
+    private static final String TRUST_CHANGE = "trust";
 
     Optional<Client> find(StateReader state, String ledger) {
         return clients.get(state, new ClientKey(ledger));
@@ -70,12 +70,13 @@ record ClientTables(
                         client.latest(),
                         client.trustedUntil(),
                         true));
-        context.noteAct(FREEZE, Bytes.utf8(ledger));
+        context.noteAct(TRUST_CHANGE, Bytes.utf8(ledger));
         context.emit(new Frozen(ledger, forked));
     }
 
-    /** Those who approved a registration before a freeze did not know its cause. */
-    void requireNoLaterFreeze(CallContext context, String ledger) throws ContractRevert {
-        context.requireNotOvertaken(FREEZE, Bytes.utf8(ledger));
+    /** Those who approved a registration before a freeze, or before another registration, did not know its cause. */
+    void noteRegistration(CallContext context, String ledger) throws ContractRevert {
+        context.requireNotOvertaken(TRUST_CHANGE, Bytes.utf8(ledger));
+        context.noteAct(TRUST_CHANGE, Bytes.utf8(ledger));
     }
 }

@@ -38,7 +38,7 @@ record RegistrationRules(ClientTables tables, ProofChecks checks) {
 
     void register(Register call, CallContext context) throws ContractRevert {
         requireGovernors(context);
-        tables.requireNoLaterFreeze(context, call.ledger());
+        tables.noteRegistration(context, call.ledger());
         Bytes file = tables.offers()
                 .get(context, call.checkpoint())
                 .orElseThrow(() -> new ContractRevert(new BadCheckpoint()));

@@ -1,12 +1,14 @@
 package org.tallystick.contract.access;
 
 import java.util.Optional;
+import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Membership;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.access.AccessContract.Holder;
 import org.tallystick.contract.access.AccessContract.HolderNotAdmitted;
 import org.tallystick.contract.access.AccessContract.NotOfOrganisation;
+import org.tallystick.contract.members.MembersState;
 import org.tallystick.model.AccountId;
 
 /**
@@ -19,14 +21,17 @@ import org.tallystick.model.AccountId;
  */
 record RoleBasis(AccountId account, long removals) {
     /** The basis of a member's role; reverts unless the holder is admitted, and a stopper for its own organisation. */
-    static RoleBasis ofMember(StateReader state, Holder holder) throws ContractRevert {
-        Membership membership = state.membership(holder.account());
+    static RoleBasis ofMember(CallContext context, Holder holder) throws ContractRevert {
+        Membership membership = context.membership(holder.account());
         if (holder.role().equals(AccessContract.STOPPER)
                 && !membership.organisation().equals(Optional.of(holder.scope()))) {
             throw new ContractRevert(new NotOfOrganisation(holder.account(), holder.scope()));
         }
         if (membership.organisation().isEmpty()) {
             throw new ContractRevert(new HolderNotAdmitted(holder.account()));
+        }
+        if (membership.removals() > 0) { // a gatekeeper can admit the account again, but must not get its roles back
+            MembersState.requireNoLaterRemoval(context, holder.account());
         }
         return new RoleBasis(holder.account(), membership.removals());
     }

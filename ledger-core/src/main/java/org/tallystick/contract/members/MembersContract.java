@@ -61,7 +61,7 @@ public final class MembersContract extends QuotaRecords {
     private static final int MAX_NODES_EACH = 32;
     private static final String ORGANISATION_REMOVED = "organisation removed";
     private static final String NODE_REMOVED = "node removed";
-    private static final String ACCOUNT_REMOVED = "account removed";
+    static final String ACCOUNT_REMOVED = "account removed";
     private static final String CHOICE = "choice";
     private static final String QUOTA = "quota";
 

@@ -7,9 +7,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Membership;
 import org.tallystick.contract.StateReader;
+import org.tallystick.internal.contract.Acts;
 import org.tallystick.internal.text.Names;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -88,6 +90,12 @@ public final class MembersState {
         boolean removedWithOrganisation = number.isPresent() && organisation.isEmpty();
         long counted = TABLES.removals.get(state, account).orElse(0L);
         return new Membership(organisation, removedWithOrganisation ? counted + 1 : counted);
+    }
+
+    /** Reverts if this call is part of an order or proposal, and the account was removed after that was prepared. */
+    public static void requireNoLaterRemoval(CallContext context, AccountId account) throws ContractRevert {
+        Acts.requireNotOverruledIn(
+                MembersContract.ID, context, MembersContract.ACCOUNT_REMOVED, TABLES.accounts.stateKey(account));
     }
 
     /** The account whose admission stands under a key of the contract's state. */

@@ -45,6 +45,7 @@ public final class RegistryContract extends RecordContract {
     public static final int VERSION = 1;
 
     private static final int MAX_COMING = 16;
+    private static final String CANCELLATION = "cancellation";
 
     /** How often a validator can take back its announcement of one version in a closed or hybrid network. */
     private static final int MAX_WITHDRAWALS = 2;
@@ -352,6 +353,7 @@ public final class RegistryContract extends RecordContract {
         requireGovernors(context);
         Versions all = RegistryState.versions(context);
         requireFittingKind(release);
+        context.requireNotOvertaken(CANCELLATION, subjectOf(release));
         int inForce = release.isProtocol()
                 ? ((SystemContext) context).config().parameters().protocol()
                 : all.versionOf(release.name());
@@ -404,7 +406,13 @@ public final class RegistryContract extends RecordContract {
         versions.set(context, all.without(release));
         progress.remove(context, new Name(call.name()));
         release.code().ifPresent(hash -> code.stateKeys(context, hash).forEach(context::delete));
+        context.noteAct(CANCELLATION, subjectOf(release));
         context.emit(new Cancelled(release));
+    }
+
+    /** Without the height. A cancellation overtakes no proposal of other code, which may be the mend. */
+    private Bytes subjectOf(Release release) {
+        return codec().encode(release.from(0));
     }
 
     private void announce(Announce call, CallContext context) throws ContractRevert {

@@ -13,6 +13,7 @@ import org.tallystick.contract.Statement;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 
 /** Keeps what {@link CallContext#noteAct} notes, in the library's table of the contract's own state. */
@@ -80,15 +81,23 @@ public final class Acts {
 
     /** Whether {@link CallContext#requireNotOvertaken} would revert. */
     public static boolean isOvertaken(CallContext context, String kind, Bytes subject) {
+        return isOvertaken(context, context, kind, subject);
+    }
+
+    private static boolean isOvertaken(CallContext context, StateReader acts, String kind, Bytes subject) {
         Optional<Decision> waited = ((SystemContext) context)
                 .decision()
                 .filter(decision -> !decision.id().equals(context.transactionId()));
         if (waited.isEmpty()) {
             return false;
         }
-        long last = LastAct.read(context, keyOf(kind, subject))
+        long last = LastAct.read(acts, keyOf(kind, subject))
                 .timeApartFrom(waited.get().id());
         return last >= waited.get().preparedAt().toEpochMilli();
+    }
+
+    static ContractRevert overtaken() {
+        return new ContractRevert("overtaken", "this would undo what was done after it was prepared; prepare it again");
     }
 
     /** Notes an act for {@link #requireNotOverruled}. */
@@ -104,8 +113,19 @@ public final class Acts {
      * or controller could veto it.
      */
     public static void requireNotOverruled(CallContext context, String kind, Bytes subject) throws ContractRevert {
-        boolean isProposal = context.sender().equals(GovernanceContract.ACCOUNT);
-        context.requireNotOvertaken(isProposal ? kind + BY_GOVERNORS : kind, subject);
+        context.requireNotOvertaken(overruling(context, kind), subject);
+    }
+
+    /** The same for an act that another contract has noted. */
+    public static void requireNotOverruledIn(ContractId other, CallContext context, String kind, Bytes subject)
+            throws ContractRevert {
+        if (isOvertaken(context, ((SystemContext) context).reader(other), overruling(context, kind), subject)) {
+            throw overtaken();
+        }
+    }
+
+    private static String overruling(CallContext context, String kind) {
+        return context.sender().equals(GovernanceContract.ACCOUNT) ? kind + BY_GOVERNORS : kind;
     }
 
     /** For a call that replaces a value: {@link #requireNotOverruled}, and then {@link #noteWithRank}. */

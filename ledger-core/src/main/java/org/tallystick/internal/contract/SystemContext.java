@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.EncodedCall;
+import org.tallystick.contract.StateReader;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Amount;
@@ -46,6 +47,9 @@ public interface SystemContext extends CallContext {
      * @throws Amount.OutOfRangeException when the giver has too little
      */
     void moveTokens(AccountId from, AccountId to, Amount amount);
+
+    /** Reads the state of a contract. Metered. */
+    StateReader reader(ContractId of);
 
     /** This context on the state of another contract; for {@code staking}, which burns tokens and schedules epochs. */
     CallContext stateOf(ContractId other);
@@ -98,8 +102,7 @@ public interface SystemContext extends CallContext {
     @Override
     default void requireNotOvertaken(String kind, Bytes subject) throws ContractRevert {
         if (Acts.isOvertaken(this, kind, subject)) {
-            throw new ContractRevert(
-                    "overtaken", "this would undo what was done after it was prepared; prepare it again");
+            throw Acts.overtaken();
         }
     }
 

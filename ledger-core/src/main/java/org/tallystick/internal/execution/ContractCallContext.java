@@ -285,10 +285,8 @@ final class ContractCallContext implements SystemContext {
 
     @Override
     public void requireRole(String role, String scope, Amount amount) throws ContractRevert {
-        BuiltInContracts.access()
-                .answer(
-                        new AccessContract.RequireRole(sender, role, scope, amount, timestamp()),
-                        reader(AccessContract.ID));
+        AccessContract.RequireRole question = new AccessContract.RequireRole(sender, role, scope, amount, timestamp());
+        BuiltInContracts.access().answer(question, reader(AccessContract.ID));
     }
 
     @Override
@@ -311,7 +309,8 @@ final class ContractCallContext implements SystemContext {
         return reader(contract).membership(account);
     }
 
-    private ContractStateReader reader(ContractId of) {
+    @Override
+    public ContractStateReader reader(ContractId of) {
         return new ContractStateReader(contracts, of, this::read, meter, 0);
     }
 

@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.tallystick.bridge.BridgeContract;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
@@ -44,17 +45,30 @@ import org.tallystick.contract.members.QuotaRecords.Quota;
 import org.tallystick.contract.members.QuotaRecords.SetAccountQuota;
 import org.tallystick.contract.members.QuotaRecords.SetDefaultQuota;
 import org.tallystick.contract.members.QuotaRecords.SetQuota;
+import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.registry.RegistryContract.CancelRelease;
+import org.tallystick.contract.registry.Release;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
+import org.tallystick.model.Hash;
+import org.tallystick.testkit.ForeignLedger;
 
 /** What a proposal does whose last vote comes after other acts. */
 class LateVotesTest extends GovernedBench {
     private static final RecordContract[] CONTRACTS = {
-        new MembersContract(), new AccessContract(), new TokenContract(), new ApprovalsContract()
+        new MembersContract(),
+        new AccessContract(),
+        new TokenContract(),
+        new ApprovalsContract(),
+        new RegistryContract()
     };
+
+    /** Only for its codec; the bench runs one that can check made-up ledgers. */
+    private static final RecordContract BRIDGE = new BridgeContract();
+
     private static final List<String> TOWNS = List.of("assen", "breda", "cuijk");
     private static final Veto OF_ASSEN = new Veto("token", "assen");
     private static final Veto OF_BREDA = new Veto("token", "breda");
@@ -74,7 +88,8 @@ class LateVotesTest extends GovernedBench {
                 founding(TOWNS.toArray(String[]::new))
                         .governance(new Governance(GOVERNORS, 2, 2))
                         .closedNetwork()
-                        .contract(ApprovalsContract.ID, 1),
+                        .contract(ApprovalsContract.ID, 1)
+                        .contract(BridgeContract.ID, 1),
                 CONTRACTS);
         account("cuijk governor"); // so that the bench signs for it
     }
@@ -91,7 +106,7 @@ class LateVotesTest extends GovernedBench {
     /** The third governor proposes, since {@link #decide} replaces the proposal of the first. Returns the missing vote. */
     private Approve propose(Call<?>... calls) throws ContractRevert {
         List<EncodedCall> encoded = Stream.of(calls)
-                .flatMap(call -> Stream.of(CONTRACTS)
+                .flatMap(call -> Stream.concat(Stream.of(CONTRACTS), Stream.of(BRIDGE))
                         .filter(contract -> contract.codec().types().contains(call.getClass()))
                         .map(contract -> EncodedCall.of(contract.codec(), call)))
                 .toList();
@@ -217,6 +232,44 @@ class LateVotesTest extends GovernedBench {
             assertOvertaken(late, "members");
             assertRuns(propose(admissions.get(i)));
         }
+    }
+
+    @Test
+    void anOldReleaseBringsBackNoVersionThatWasCancelled() throws ContractRevert {
+        Release flawed = Release.protocol(2, 1_000);
+        Approve late = propose(flawed.from(2_000));
+        decide(flawed);
+        decide(new CancelRelease(flawed.name()));
+        assertOvertaken(late, "registry");
+
+        decide(flawed);
+        Approve mended = propose(Release.protocol(3, 1_000));
+        decide(new CancelRelease(flawed.name()));
+        assertRuns(mended);
+    }
+
+    @Test
+    void anOldRegistrationBringsBackNoRetiredValidatorsOfAnotherLedger() throws ContractRevert {
+        ForeignLedger delft = ForeignLedger.of(bench, clerk, "delft");
+        Hash first = bench.call(
+                clerk, new BridgeContract.OfferCheckpoint(delft.checkpoint().toBytes()));
+        Approve late = propose(new BridgeContract.Register("delft", first, bench.now(), Duration.ofDays(1)));
+        delft.changeValidators();
+        delft.addBlock();
+        delft.register();
+
+        assertOvertaken(late, "bridge");
+    }
+
+    @Test
+    void anOldGrantBringsBackNoRoleThatARemovalHasEnded() throws ContractRevert {
+        decide(role(MembersContract.GATEKEEPER, assen, "assen"));
+        Approve late = propose(new AdmitAccount("assen", clerk), new Grant(payer, Terms.UNLIMITED));
+        decide(new RemoveAccount("assen", clerk));
+        bench.call(assen, new AdmitAccount("assen", clerk));
+
+        assertOvertaken(late, "access");
+        assertRuns(propose(new Grant(payer, Terms.UNLIMITED)));
     }
 
     @Test

@@ -141,7 +141,8 @@ class RegistryContractTest extends GovernedBench {
         decide(new CancelRelease(NOTES.name()));
 
         assertThat(bench.events()).contains(new Cancelled(NOTES));
-        assertThat(bench.state()).isEqualTo(before);
+        int noteOfTheCancellation = 1;
+        assertThat(bench.state()).containsAllEntriesOf(before).hasSize(before.size() + noteOfTheCancellation);
     }
 
     @Test
