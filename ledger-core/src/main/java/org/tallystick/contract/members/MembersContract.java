@@ -290,6 +290,7 @@ public final class MembersContract extends QuotaRecords {
         requireNoSeat((SystemContext) context, leaving);
         names.remove(context, leaving.number());
         Acts.noteWithRank(context, ORGANISATION_REMOVED, Bytes.utf8(call.name()));
+        Acts.noteWithRank(context, ACCOUNT_REMOVED, MembersState.ANY_ACCOUNT);
         shrink((SystemContext) context, all.remove(call.name()));
         context.emit(new OrganisationChanged(call.name(), false));
     }

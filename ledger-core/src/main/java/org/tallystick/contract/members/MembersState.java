@@ -32,6 +32,9 @@ public final class MembersState {
 
     private static final long NUMBER_OF_UNNAMED = 0;
 
+    /** The subject under which the removal of an organisation's accounts is noted. */
+    static final Bytes ANY_ACCOUNT = Bytes.EMPTY;
+
     private MembersState() {}
 
     /**
@@ -92,10 +95,14 @@ public final class MembersState {
         return new Membership(organisation, removedWithOrganisation ? counted + 1 : counted);
     }
 
-    /** Reverts if this call is part of an order or proposal, and the account was removed after that was prepared. */
+    /**
+     * For an account that was once removed: reverts if that may have come after the order or proposal of this call was prepared.
+     * The removal of an organisation cannot visit its accounts, so it counts for all.
+     */
     public static void requireNoLaterRemoval(CallContext context, AccountId account) throws ContractRevert {
-        Acts.requireNotOverruledIn(
-                MembersContract.ID, context, MembersContract.ACCOUNT_REMOVED, TABLES.accounts.stateKey(account));
+        for (Bytes subject : List.of(TABLES.accounts.stateKey(account), ANY_ACCOUNT)) {
+            Acts.requireNotOverruledIn(MembersContract.ID, context, MembersContract.ACCOUNT_REMOVED, subject);
+        }
     }
 
     /** The account whose admission stands under a key of the contract's state. */

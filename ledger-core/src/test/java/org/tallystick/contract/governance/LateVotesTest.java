@@ -273,6 +273,20 @@ class LateVotesTest extends GovernedBench {
     }
 
     @Test
+    void norOneThatHasEndedWithTheHoldersOrganisation() throws ContractRevert {
+        AccountId ofEde = account("clerk of ede");
+        decide(
+                role(MembersContract.GATEKEEPER, assen, "assen"),
+                new AdmitOrganisation("ede"),
+                new AdmitAccount("ede", ofEde));
+        Approve late = propose(role("payer", ofEde, "ede"));
+        decide(new RemoveOrganisation("ede"));
+        bench.call(assen, new AdmitAccount("assen", ofEde));
+
+        assertOvertaken(late, "access");
+    }
+
+    @Test
     void noGatekeeperOrAdminVetoesAProposalByOvertakingIt() throws ContractRevert {
         decide(role(MembersContract.GATEKEEPER, assen, "assen"), role(AccessContract.ROOT, assen, ""));
         Approve late = propose(new AdmitAccount("assen", clerk), new Grant(payer, Terms.UNLIMITED));
