@@ -86,8 +86,10 @@ class PrivilegedSendersTest {
                         .call(contract, Bytes.utf8(call))
                         .build();
                 SignedTransaction signed = TransactionCodec.sign(body, List.of(stranger));
-                assertThat(rules.checkSender(signed, state)).isPresent();
-                assertThat(payers.of(body, state, 0).isReserved()).isFalse();
+                for (int round = 0; round < 2; round++) { // the second links the code that finds a list unchanged
+                    assertThat(rules.checkSender(signed, state)).isPresent();
+                    assertThat(payers.of(body, state, 0).isReserved()).isFalse();
+                }
 
                 long before = allocatedBytes();
                 rules.checkSender(signed, state);
