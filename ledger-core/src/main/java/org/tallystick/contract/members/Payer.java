@@ -10,7 +10,8 @@ import org.tallystick.model.MaxBytes;
  *
  * @param purpose ordinary calls, or one of the kinds that have reserved room
  * @param organisation its name; empty for the accounts of the genesis, and where the room is not an organisation's
- * @param account present where one account has the room to itself, as a governor has
+ * @param account present where one account has the room to itself, as a governor has. An account without a key stands for
+ *     all of an organisation's keepers of legal holds
  */
 public record Payer(Purpose purpose, @MaxBytes(64) String organisation, Optional<AccountId> account) {
     /** What a payer pays for. */
@@ -23,7 +24,7 @@ public record Payer(Purpose purpose, @MaxBytes(64) String organisation, Optional
         GOVERNANCE,
         /** {@code Stop} and {@code Resume}, sent by an organisation's stoppers. */
         STOP,
-        /** Calls of the contract {@code attachments}, sent by an organisation's controllers and keepers of legal holds. */
+        /** Calls of the contract {@code attachments}, sent by an organisation's controllers, or by its keepers of legal holds. */
         ERASURE,
         /** Removals and quotas of accounts, sent by an organisation's gatekeepers. */
         GATEKEEPING,

@@ -22,6 +22,7 @@ import org.tallystick.contract.members.QuotaRecords;
 import org.tallystick.contract.members.QuotaRecords.QuotaUse;
 import org.tallystick.contract.members.QuotaState;
 import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.execution.PrivilegedSenders.Roster;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.AccountId;
@@ -43,6 +44,10 @@ public final class Payers {
     private static final Payer EVERYONE = Payer.of("");
     private static final Payer OUTSIDERS = new Payer(Purpose.OUTSIDERS, "", Optional.empty());
     static final Bill FREE = new Bill(EVERYONE, List.of());
+
+    /** An account without a key. It sets the room of legal holds apart, or a controller could use it up and see its order through. */
+    private static final Optional<AccountId> LEGAL_HOLDS =
+            Optional.of(new AccountId(Sha256.hash(Bytes.utf8("tallystick/legal-hold"))));
 
     private static final List<Bytes> STOP_CALLS = names(AccessContract.Stop.class, AccessContract.Resume.class);
 
@@ -212,7 +217,8 @@ public final class Payers {
             return nodeOrganisation(body, state)
                     .map(name -> new Payer(Purpose.NODES, name, Optional.empty()))
                     .or(() -> byRole(Purpose.ERASURE, AttachmentsContract.CONTROLLER, body, state, time))
-                    .or(() -> byRole(Purpose.ERASURE, AttachmentsContract.LEGAL_HOLD, body, state, time));
+                    .or(() -> byRole(Purpose.ERASURE, AttachmentsContract.LEGAL_HOLD, body, state, time)
+                            .map(keeper -> new Payer(Purpose.ERASURE, keeper.organisation(), LEGAL_HOLDS)));
         } else if (contract.equals(MembersContract.ID) && isOneOf(GATEKEEPING_CALLS, body.call())) {
             return byRole(Purpose.GATEKEEPING, MembersContract.GATEKEEPER, body, state, time);
         } else if (hasMembers && AdmissionRules.isExemptObjection(body, state)) {

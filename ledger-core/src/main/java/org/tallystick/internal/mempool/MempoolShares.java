@@ -30,7 +30,7 @@ final class MempoolShares {
     private static final Room RESERVED = new Room(64, 512 << 10);
 
     /**
-     * What a reserved payer finds whatever the others hold. A ledger has about 2,500 such payers at most: five for each of 400
+     * What a reserved payer finds whatever the others hold. A ledger has about 2,900 such payers at most: six for each of 400
      * organisations, one for each of 400 validators, and two for each of 64 governors. These rooms fit half the default limits.
      */
     private static final Room GUARANTEED = new Room(3, 8 << 10);

@@ -70,6 +70,7 @@ class MempoolSharesTest {
                     fill(payer(purpose, member), size);
                 }
                 fill(payer(Purpose.NODES, 400 + member), size);
+                fill(payer(Purpose.ERASURE, 400 + member), size); // the keepers of legal holds
             }
             for (int governor = 1; governor < Governance.MAX_GOVERNORS; governor++) {
                 fill(payer(Purpose.GOVERNANCE, governor), size);

@@ -37,6 +37,7 @@ import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.accounts.AccountsContract.Keys;
 import org.tallystick.contract.attachments.AttachmentRecords;
+import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.members.MembersContract;
@@ -318,9 +319,22 @@ class QuotaTest {
                 .as("another kind has its own room")
                 .isEqualTo("OK");
         assertThat(send(BREDA_OFFICER, inVain)).isInstanceOf(SubmitResult.Final.class);
+        assertThatAWatcherCanCallOffBesideAFloodingController();
 
         network.decide(new SetQuota("assen", Optional.empty()));
         assertThat(network.submit(ASSEN_OFFICER, 41, 0, inVain).join()).isInstanceOf(SubmitResult.Final.class);
+    }
+
+    private void assertThatAWatcherCanCallOffBesideAFloodingController() {
+        network.decide(new AccessContract.Grant(
+                new AccessContract.Holder(AttachmentsContract.LEGAL_HOLD, id(ASSEN), "assen"),
+                AccessContract.Terms.UNLIMITED));
+        Call<?> callOff = new AttachmentRecords.CallOff(1);
+        long sequence = 0;
+        while (network.submit(ASSEN_OFFICER, 42, sequence, callOff).join() instanceof SubmitResult.Final) {
+            sequence++;
+        }
+        assertThat(call(ASSEN, callOff)).as("reaches the contract").isEqualTo("CannotCallOff");
     }
 
     @Test
