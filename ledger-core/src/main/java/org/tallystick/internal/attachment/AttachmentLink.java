@@ -1,5 +1,6 @@
 package org.tallystick.internal.attachment;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -69,4 +70,7 @@ public interface AttachmentLink {
 
     /** The record that the attachments keep in the node's store of blocks. */
     WitnessNote note();
+
+    /** Marks the node's store of blocks as used by a holder. True if it had no such mark, as when it is new or restored. May block. */
+    boolean markFirstUse() throws IOException;
 }

@@ -31,6 +31,7 @@ final class HolderDuties {
     private final Replicator replicator;
     private final CustodyAuditor auditor;
     private final ErasureConfirmer confirmer;
+    private final RetentionEnforcer enforcer;
     private final HolderRound round;
     private final RecurringTask erasing;
     private final RecurringTask confirming;
@@ -44,19 +45,20 @@ final class HolderDuties {
         this.auditor = new CustodyAuditor(parts, options.auditInterval());
         ErasureExecutor executor = new ErasureExecutor(parts, copier::isArriving, this::forget);
         this.confirmer = new ErasureConfirmer(parts, executor, options.onErased());
+        this.enforcer = new RetentionEnforcer(parts);
         this.round = new HolderRound(
                 parts,
                 options.holdsFor(),
                 executor,
                 new RegisterScanner(parts, unnamed, replicator, auditor),
-                new LapsedDepositSweeper(parts.link(), parts.runtime(), parts.register(), parts.files(), unnamed));
+                new LapsedDepositSweeper(parts.link(), parts.runtime(), parts.register(), parts.files(), unnamed),
+                enforcer);
 
         HolderRuntime runtime = parts.runtime();
         this.erasing = new RecurringTask("erase", ERASURE_PAUSE, runtime, this::erase);
         this.confirming = new RecurringTask("confirm", ERASURE_PAUSE, runtime, confirmer::round);
         this.fetching = new RecurringTask("fetch", FETCH_PAUSE, runtime, this::fetch);
-        RecurringTask expiring =
-                new RecurringTask("expire", EXPIRY_PAUSE, runtime, new RetentionEnforcer(parts)::round);
+        RecurringTask expiring = new RecurringTask("expire", EXPIRY_PAUSE, runtime, enforcer::round);
         this.tasks = List.of(confirming, erasing, expiring, fetching);
     }
 
@@ -121,7 +123,7 @@ final class HolderDuties {
 
     /** Copies that are missing here or elsewhere, or that the ledger has lost track of. */
     List<String> warnings() {
-        return Stream.of(replicator.warnings(), auditor.findings().warnings(), round.warnings())
+        return Stream.of(replicator.warnings(), auditor.findings().warnings(), round.warnings(), enforcer.warnings())
                 .flatMap(List::stream)
                 .toList();
     }

@@ -40,6 +40,7 @@ final class HolderRound {
     private final ErasureExecutor executor;
     private final RegisterScanner scanner;
     private final LapsedDepositSweeper sweeper;
+    private final RetentionEnforcer enforcer;
     private final CheckInSchedule checkIns;
     private List<String> holdsFor = List.of();
     private boolean hasComparedMarks;
@@ -52,7 +53,8 @@ final class HolderRound {
             Set<String> consents,
             ErasureExecutor executor,
             RegisterScanner scanner,
-            LapsedDepositSweeper sweeper) {
+            LapsedDepositSweeper sweeper,
+            RetentionEnforcer enforcer) {
         this.link = parts.link();
         this.runtime = parts.runtime();
         this.register = parts.register();
@@ -62,6 +64,7 @@ final class HolderRound {
         this.executor = executor;
         this.scanner = scanner;
         this.sweeper = sweeper;
+        this.enforcer = enforcer;
         this.checkIns = new CheckInSchedule(parts.store(), register, runtime::nanoTime);
         this.reviewedAt = runtime.nanoTime() - REVIEW_INTERVAL.toNanos();
     }
@@ -107,6 +110,11 @@ final class HolderRound {
             StoreLabel label = files.label();
             if (!label.lossDeclared() && !label.mark().equals(duties.store())) {
                 sweeper.reprieve();
+            }
+            // A stop during a check-in leaves the ledger one generation behind.
+            boolean hasLostCheckIns = label.mark().generation() > duties.store().generation() + 1;
+            if ((link.markFirstUse() || hasLostCheckIns) && !files.all().isEmpty()) {
+                enforcer.reprieve();
             }
             hasComparedMarks = true;
         }

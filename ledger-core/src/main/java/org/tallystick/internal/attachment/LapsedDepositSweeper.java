@@ -26,7 +26,7 @@ final class LapsedDepositSweeper {
     private static final Duration PAUSE_AFTER_TIME_BLOCK = Duration.ofSeconds(1);
 
     /** The time that an operator has to notice a restore from the wrong backup. */
-    private static final Duration REPRIEVE = Duration.ofHours(1);
+    static final Duration REPRIEVE = Duration.ofHours(1);
 
     /** Bounds a round, so that the next erasure need not wait. */
     private static final int MAX_PAGES_OF_WITHDRAWALS = 50;

@@ -5,11 +5,13 @@ import static org.tallystick.internal.attachment.Steps.step;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.contract.attachments.AttachmentRecords.AnchorLog;
 import org.tallystick.contract.attachments.AttachmentRecords.Expire;
+import org.tallystick.model.SafeText;
 
 /** Does what time asks for: orders the erasures that are due, anchors the logs of past days, and removes old logs. One round at a time. */
 final class RetentionEnforcer {
@@ -25,6 +27,9 @@ final class RetentionEnforcer {
     private final HolderLease lease;
     private final ReadingLog log;
     private final Map<String, CallAllowance> foreignExpiries = new HashMap<>(); // by organisation
+    private volatile long reprieveEndsAt; // in nanoseconds
+    private volatile List<String> reprieved =
+            List.of(); // the organisations whose erasures the last round has held back
     private ChainAnchor history;
     private long anchoredDay; // the last day whose root that history has
 
@@ -35,6 +40,22 @@ final class RetentionEnforcer {
         this.lease = parts.lease();
         this.log = parts.store().log();
         this.history = new ChainAnchor(link);
+        this.reprieveEndsAt = runtime.nanoTime();
+    }
+
+    /** Puts no erasure into force for an hour: lost blocks may have had its call-off, a legal hold or a longer term. For any thread. */
+    void reprieve() {
+        reprieveEndsAt = runtime.nanoTime() + LapsedDepositSweeper.REPRIEVE.toNanos();
+    }
+
+    /** For any thread. */
+    List<String> warnings() {
+        return reprieved.stream()
+                .map(organisation -> "The ledger may have been set back, so this node holds back the erasures of "
+                        + SafeText.line(organisation) + " that are due, for up to an hour or until the next start."
+                        + " If lost blocks had called one off or extended a term, use SetHold now, or stop the node"
+                        + " and restore a later backup.")
+                .toList();
     }
 
     CompletableFuture<Void> round() {
@@ -44,8 +65,12 @@ final class RetentionEnforcer {
         if (!history.holds()) {
             history = new ChainAnchor(link);
             anchoredDay = 0;
+            reprieve();
         }
-        return Steps.inSequence(register.dueOrganisations(), this::expire)
+        List<String> due = register.dueOrganisations();
+        boolean isReprieved = runtime.nanoTime() - reprieveEndsAt < 0;
+        reprieved = isReprieved ? due : List.of();
+        return Steps.inSequence(isReprieved ? List.<String>of() : due, this::expire)
                 .thenCompose(step(expired -> anchorPastDays()))
                 .thenCompose(step(anchored -> {
                     log.removeOld(link.head().timestamp());

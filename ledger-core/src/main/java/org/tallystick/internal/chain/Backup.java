@@ -31,6 +31,9 @@ import org.tallystick.spi.storage.WriteBatch;
  * disk.
  */
 public final class Backup {
+    /** A key of META that no restored store has. Its absence tells a holder of attachments that blocks may have been lost. */
+    public static final Bytes USED_BY_HOLDER = Bytes.utf8("used-by-holder");
+
     private static final byte[] MAGIC = Bytes.utf8("tallystick/saved").toArray();
     private static final int VERSION = 1;
     private static final int RECORD = 1;
@@ -152,7 +155,9 @@ public final class Backup {
         if (tag != END || !Arrays.equals(in.readNBytes(Hash.SIZE), computed) || in.read() >= 0) {
             throw new StorageException(Kind.CORRUPT, "the backup is damaged: its checksum is wrong");
         }
-        store.commit(new WriteBatch().delete(ColumnFamily.META, Columns.RESTORING));
+        store.commit(new WriteBatch()
+                .delete(ColumnFamily.META, USED_BY_HOLDER.toArray())
+                .delete(ColumnFamily.META, Columns.RESTORING));
     }
 
     private static void readRecord(DataInputStream in, WriteBatch batch) throws IOException {

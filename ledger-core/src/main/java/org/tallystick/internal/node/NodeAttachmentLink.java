@@ -17,6 +17,7 @@ import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.attachment.AttachmentLink;
 import org.tallystick.internal.attachment.WitnessNote;
+import org.tallystick.internal.chain.Backup;
 import org.tallystick.internal.peers.NodePermissioning;
 import org.tallystick.internal.query.QueryService;
 import org.tallystick.model.AccountId;
@@ -136,8 +137,21 @@ final class NodeAttachmentLink implements AttachmentLink, WitnessNote {
 
     @Override
     public void write(byte[] value) throws IOException {
+        put(NOTE_KEY, value);
+    }
+
+    @Override
+    public boolean markFirstUse() throws IOException {
+        boolean isFirst = owner.node().store().get(ColumnFamily.META, Backup.USED_BY_HOLDER.toArray()) == null;
+        if (isFirst) {
+            put(Backup.USED_BY_HOLDER, new byte[] {1});
+        }
+        return isFirst;
+    }
+
+    private void put(Bytes key, byte[] value) throws IOException {
         try {
-            owner.node().store().commit(new WriteBatch().put(ColumnFamily.META, NOTE_KEY.toArray(), value));
+            owner.node().store().commit(new WriteBatch().put(ColumnFamily.META, key.toArray(), value));
         } catch (StorageException e) {
             throw new IOException("the node's store of blocks is unavailable", e);
         }

@@ -25,6 +25,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.CheckIn;
 import org.tallystick.contract.attachments.AttachmentRecords.Confirm;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
+import org.tallystick.contract.attachments.AttachmentRecords.Expire;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -282,5 +283,59 @@ class AttachmentServiceTest {
         link.invite();
         time.pass(Duration.ofMinutes(1));
         assertThat(service.warnings()).singleElement().asString().contains("within an hour");
+    }
+
+    private void restartWithAnErasureDue() {
+        service.close();
+        link.due = List.of("town");
+        start();
+    }
+
+    private void assertThatTheErasureWaitsForAnHour() {
+        time.pass(Duration.ofMinutes(59));
+        assertThat(link.calls).noneMatch(Expire.class::isInstance);
+        assertThat(service.warnings()).singleElement().asString().contains("erasures of town", "SetHold");
+
+        time.pass(Duration.ofSeconds(65));
+        assertThat(link.calls).contains(new Expire("town"));
+        assertThat(service.warnings()).isEmpty();
+    }
+
+    @Test
+    void afterARestoreAnErasureThatIsDueWaitsSinceItsCallOffMayBeLost() throws Exception {
+        assertThat(new Offerer().offer(1)).isCompleted();
+        link.isStoreUnused = true;
+
+        restartWithAnErasureDue();
+
+        assertThatTheErasureWaitsForAnHour();
+    }
+
+    @Test
+    void itAlsoWaitsWhenTheChainIsReplacedWhileTheNodeRuns() {
+        link.loseHistory();
+        link.due = List.of("town");
+
+        assertThatTheErasureWaitsForAnHour();
+    }
+
+    @Test
+    void itAlsoWaitsOnAnOlderCopyOfTheBlocks() throws Exception {
+        assertThat(new Offerer().offer(1)).isCompleted();
+        time.pass(SOME_HEARTBEATS);
+        link.loseHistory();
+
+        restartWithAnErasureDue();
+
+        assertThatTheErasureWaitsForAnHour();
+    }
+
+    @Test
+    void anOrdinaryRestartDelaysNoErasure() throws Exception {
+        assertThat(new Offerer().offer(1)).isCompleted();
+
+        restartWithAnErasureDue();
+
+        assertThat(link.calls).contains(new Expire("town"));
     }
 }

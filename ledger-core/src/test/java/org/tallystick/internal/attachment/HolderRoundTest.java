@@ -49,7 +49,8 @@ class HolderRoundTest {
                 options.holdsFor(),
                 new ErasureExecutor(parts, commitment -> false, commitment -> {}),
                 new RegisterScanner(parts, unnamed, replicator, new CustodyAuditor(parts, options.auditInterval())),
-                new LapsedDepositSweeper(link, runtime, register, store.files(), unnamed));
+                new LapsedDepositSweeper(link, runtime, register, store.files(), unnamed),
+                new RetentionEnforcer(parts));
     }
 
     private void run() throws IOException {

@@ -68,6 +68,11 @@ final class ScriptedLink implements AttachmentLink {
     Instant clock = NOW;
     Instant blockTime = NOW;
     boolean isInvited = true;
+    boolean isStoreUnused = true;
+
+    /** The organisations with an erasure that is due. */
+    List<String> due = List.of();
+
     long transactionsOfOthers;
 
     private final List<Hash> blocks = new ArrayList<>(List.of(Sha256.hash(Bytes.utf8("genesis"))));
@@ -136,7 +141,7 @@ final class ScriptedLink implements AttachmentLink {
         } else if (query instanceof WithdrawalsAfter after) {
             return (R) withdrawals.stream().skip(after.number()).limit(1).toList();
         } else if (query instanceof DueFor) {
-            return (R) List.of();
+            return (R) due;
         }
         throw new AssertionError("not scripted: " + query);
     }
@@ -230,5 +235,12 @@ final class ScriptedLink implements AttachmentLink {
     @Override
     public WitnessNote note() {
         return WitnessNote.NONE;
+    }
+
+    @Override
+    public boolean markFirstUse() {
+        boolean isFirst = isStoreUnused;
+        isStoreUnused = false;
+        return isFirst;
     }
 }

@@ -27,7 +27,10 @@ import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Receipt;
+import org.tallystick.spi.storage.ColumnFamily;
+import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.StorageException;
+import org.tallystick.spi.storage.WriteBatch;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.RunLength;
@@ -93,6 +96,25 @@ class BackupTest {
     }
 
     @Test
+    void aRestoredStoreLacksTheMarkOfAHolder() throws Exception {
+        InMemoryStorage used = new InMemoryStorage();
+        solo.storage(used).open().close();
+        Hash chainId = GenesisCodec.chainId(solo.genesis());
+        byte[] mark = Backup.USED_BY_HOLDER.toArray();
+        try (LedgerStore store = used.open(chainId, FinalChain.SCHEMA_VERSION)) {
+            store.commit(new WriteBatch().put(ColumnFamily.META, mark, new byte[] {1}));
+        }
+        InMemoryStorage restored = new InMemoryStorage();
+        try (Ledger ledger = solo.open()) {
+            restore(backup(ledger, "marked"), restored);
+        }
+
+        try (LedgerStore store = restored.open(chainId, FinalChain.SCHEMA_VERSION)) {
+            assertThat(store.get(ColumnFamily.META, mark)).isNull();
+        }
+    }
+
+    @Test
     @LongRun
     void noDamageIsOverlooked() throws Exception {
         byte[] whole;
@@ -115,7 +137,7 @@ class BackupTest {
         boolean begun;
         try (var store = place.open(GenesisCodec.chainId(solo.genesis()), FinalChain.SCHEMA_VERSION)) {
             boolean[] any = {false};
-            store.scan(org.tallystick.spi.storage.ColumnFamily.META, new byte[0], null, (key, value) -> {
+            store.scan(ColumnFamily.META, new byte[0], null, (key, value) -> {
                 any[0] = true;
                 return false;
             });
