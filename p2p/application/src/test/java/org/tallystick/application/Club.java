@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.tallystick.application.Dossiers.Edit;
@@ -43,7 +44,13 @@ final class Club extends Application {
     record Locker(int number, String room, String holder) {
         static final ThreadLocal<Runnable> AT_NEXT_READ = ThreadLocal.withInitial(() -> () -> {});
 
+        /** While it is set, the record refuses that room, as a faulty release may. */
+        static final AtomicReference<String> REFUSED_ROOM = new AtomicReference<>("");
+
         Locker {
+            if (!room.isEmpty() && room.equals(REFUSED_ROOM.get())) {
+                throw new IllegalArgumentException("no such room");
+            }
             Runnable action = AT_NEXT_READ.get();
             AT_NEXT_READ.remove();
             action.run();

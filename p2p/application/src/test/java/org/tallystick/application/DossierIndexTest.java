@@ -1,6 +1,7 @@
 package org.tallystick.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,22 +10,29 @@ import java.nio.file.StandardCopyOption;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.LedgerBusyException;
 import org.tallystick.application.Club.AcceptVendors;
+import org.tallystick.application.Club.Locker;
 import org.tallystick.application.Club.RegisterVendor;
 import org.tallystick.application.Club.Vendor;
+import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.contract.attachments.AttachmentRecords.Erase;
+import org.tallystick.contract.attachments.AttachmentRecords.KeepUntil;
 import org.tallystick.model.Hash;
 import org.tallystick.projection.SqlProjection;
 
 /** The index of dossiers when the node or its database has lost something. */
 class DossierIndexTest {
+    private static final Locker LOCKER = new Locker(1, "attic", "Anna");
+
     private Club club;
 
     private Club newClub() {
@@ -84,7 +92,7 @@ class DossierIndexTest {
     }
 
     @Test
-    void aVersionThatNoHolderHasIsNamedAndItsErasureLetsTheIndexGoOn(@TempDir Path directory) throws IOException {
+    void aVersionThatNoHolderHasIsNamedAndStopsOnlyItsShelfUntilItIsErased(@TempDir Path directory) throws IOException {
         try (KitFixture fixture = new KitFixture(directory.resolve("club"), this::newClub, "club")) {
             fixture.open(UnaryOperator.identity());
             fixture.stranger(0).call(new RegisterVendor("Bakker"));
@@ -92,7 +100,10 @@ class DossierIndexTest {
                     onlyAttachmentIn(directory.resolve("club").resolve("club").resolve("attachments"));
             fixture.stranger(0).call(new RegisterVendor("Slager"));
             List<Version<Vendor>> filed = new ArrayList<>();
-            club.asTask((kit, clerk) -> filed.addAll(drafts(kit)));
+            club.asTask((kit, clerk) -> {
+                filed.addAll(drafts(kit));
+                clerk.file(Edit.create(LOCKER));
+            });
             Version<Vendor> lost = filed.get(0);
             fixture.stop(0);
             byte[] damaged = Files.readAllBytes(file);
@@ -101,16 +112,74 @@ class DossierIndexTest {
 
             fixture.database(place -> SqlProjection.embedded(directory.resolve("empty database")))
                     .start(0);
-            KitFixture.await(
-                    "the lost version in health",
-                    () -> fixture.ledger(0)
-                            .health()
-                            .toString()
-                            .contains("dossier " + lost.id() + ", which is the attachment " + lost.commitment()));
+            awaitHealth(fixture, "dossier " + lost.id() + ", which is the attachment " + lost.commitment());
+            club.asTask((kit, clerk) -> {
+                assertThat(lockers(kit)).as("on another shelf").containsExactly(LOCKER);
+                assertThatThrownBy(() -> drafts(kit)).isInstanceOf(LedgerBusyException.class);
+                assertThatThrownBy(() -> clerk.draft(Edit.create(lost.value())))
+                        .as("its unique value")
+                        .isInstanceOf(LedgerBusyException.class);
+            });
             fixture.decide(List.of(new Erase(List.of(lost.commitment()))));
 
             club.asTask((kit, clerk) -> assertThat(drafts(kit)).containsExactly(filed.get(1)));
         }
+    }
+
+    @Test
+    void aVersionThatAFaultyReleaseCouldNotReadIsNamedAndFoundAgain(@TempDir Path directory) {
+        try (KitFixture fixture = new KitFixture(directory.resolve("club"), this::newClub, "club")) {
+            fixture.open(UnaryOperator.identity());
+            club.asTask((kit, clerk) -> clerk.file(Edit.create(LOCKER)));
+            fixture.stop(0);
+
+            Locker.REFUSED_ROOM.set(LOCKER.room());
+            try {
+                fixture.database(place -> SqlProjection.embedded(directory.resolve("empty database")))
+                        .start(0);
+                club.asTask((kit, clerk) -> assertThat(lockers(kit)).isEmpty());
+                awaitHealth(fixture, "do not fit their kind");
+                fixture.stop(0);
+            } finally {
+                Locker.REFUSED_ROOM.set("");
+            }
+            fixture.start(0);
+
+            club.asTask((kit, clerk) -> assertThat(lockers(kit)).containsExactly(LOCKER));
+        }
+    }
+
+    @Test
+    void aVersionWhoseTermIsExtendedAfterARestoreIsFoundAgain(@TempDir Path directory) throws IOException {
+        try (KitFixture fixture = new KitFixture(directory.resolve("club"), this::newClub, "club")) {
+            fixture.open(mandate -> mandate.keepFor(1));
+            List<Hash> filed = new ArrayList<>();
+            club.asTask(
+                    (kit, clerk) -> filed.add(clerk.file(Edit.create(LOCKER)).commitment()));
+            Path backup = directory.resolve("backup");
+            fixture.ledger(0).operations().backup(backup).join();
+            fixture.restore(0, backup);
+            fixture.advance(Duration.ofDays(2));
+
+            fixture.database(place -> SqlProjection.embedded(directory.resolve("empty database")))
+                    .start(0);
+            awaitHealth(fixture, "holds back the erasures of club");
+            club.asTask((kit, clerk) -> assertThat(lockers(kit)).isEmpty());
+            fixture.decide(List.of(
+                    new KeepUntil(filed.get(0), fixture.clock().instant().plus(Duration.ofDays(9)))));
+
+            club.asTask((kit, clerk) -> assertThat(lockers(kit)).containsExactly(LOCKER));
+        }
+    }
+
+    private static void awaitHealth(KitFixture fixture, String part) {
+        KitFixture.await(part, () -> fixture.ledger(0).health().toString().contains(part));
+    }
+
+    private static List<Locker> lockers(Kit kit) {
+        return kit.dossiers().lookup(Club.BY_DOOR, LOCKER.number()).stream()
+                .map(Version::value)
+                .toList();
     }
 
     private static Path onlyAttachmentIn(Path store) throws IOException {

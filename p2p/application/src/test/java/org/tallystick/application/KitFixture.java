@@ -1,6 +1,8 @@
 package org.tallystick.application;
 
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -22,6 +24,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerStores;
 import org.tallystick.application.DossierContract.Shelf;
 import org.tallystick.application.internal.OperationSender;
 import org.tallystick.codec.AccountCodec;
@@ -171,6 +174,13 @@ public final class KitFixture implements AutoCloseable {
     public Path stop(int node) {
         cluster.stop(node);
         return cluster.directory(node);
+    }
+
+    /** Stops a node, and replaces its store of blocks by a backup. */
+    public void restore(int node, Path backup) throws IOException {
+        Path directory = stop(node);
+        Files.move(directory.resolve("store"), directory.resolve("lost store"));
+        LedgerStores.restore(backup, cluster.storage(node), cluster.genesis());
     }
 
     /** Starts a node, or stops it and starts it again. */

@@ -116,7 +116,11 @@ public final class ApplicationService implements LedgerService, WebApplication {
                             long wanted = kit.link()
                                     .counters(index.terms().organisation())
                                     .changes();
-                            return !index.hasReached(wanted) && index.advance(wanted) < wanted;
+                            boolean isBehind = !index.hasReached(wanted) && index.advance(wanted) < wanted;
+                            if (!isBehind) {
+                                index.review();
+                            }
+                            return isBehind;
                         })
                         .wake());
         for (Blueprint.Repeated repeated : blueprint.tasks()) {
@@ -210,7 +214,7 @@ public final class ApplicationService implements LedgerService, WebApplication {
                 .map(index -> "The index of dossiers is being built; " + index.behind() + " changes are left.");
         Stream<String> failing = Stream.concat(
                 chores.stream().flatMap(chore -> chore.warning().stream()), orderChores.warnings().stream());
-        Stream<String> waiting = kit.indexes().stream().flatMap(index -> index.warning().stream());
+        Stream<String> waiting = kit.indexes().stream().flatMap(index -> index.warnings().stream());
         return Stream.of(
                         failing,
                         waiting,

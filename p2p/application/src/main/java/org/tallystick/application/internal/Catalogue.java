@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.tallystick.application.DossierContract.Shelf;
 import org.tallystick.application.Dossiers;
 import org.tallystick.application.Dossiers.Edit;
@@ -51,6 +52,10 @@ final class Catalogue {
     /** Whether a shelf can have a kind that is, or implements, a type. */
     boolean canBeOn(Shelf shelf, Class<?> type) {
         return kinds.values().stream().anyMatch(kind -> shelfOf(kind) == shelf && type.isAssignableFrom(kind.type()));
+    }
+
+    Stream<Class<?>> typesOn(Shelf shelf) {
+        return kinds.values().stream().filter(kind -> shelfOf(kind) == shelf).map(Kind::type);
     }
 
     static Shelf shelfOf(Kind<?> kind) {

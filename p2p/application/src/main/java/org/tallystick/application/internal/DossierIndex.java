@@ -1,17 +1,24 @@
 package org.tallystick.application.internal;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.LedgerBusyException;
+import org.tallystick.application.DossierContract;
 import org.tallystick.application.DossierContract.ChangesAfter;
+import org.tallystick.application.DossierContract.DossierId;
 import org.tallystick.application.DossierContract.Numbered;
 import org.tallystick.application.DossierContract.Shelf;
 import org.tallystick.application.DossierContract.Verdict;
@@ -26,11 +33,15 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.model.SafeText;
 
 /**
  * Keeps the terms of an organisation's current versions and drafts in SQL. It follows the numbered changes in the contract's state
  * from a cursor, so it needs no blocks, and builds itself again in an empty database. A row may outlive its version's stage;
  * readers ask the ledger. Safe for use by several threads.
+ *
+ * <p>A version that cannot be read now is a <em>gap</em>: it has one row under a term of its shelf. Its kind is unknown, so each
+ * search on that shelf first tries to fill the gap. Searches on other shelves go on.
  */
 final class DossierIndex {
     private static final Logger LOG = LoggerFactory.getLogger(DossierIndex.class);
@@ -44,10 +55,13 @@ final class DossierIndex {
     private final LongSupplier crashes;
     private final SearchTerms terms;
     private final ReentrantLock advancing = new ReentrantLock(/* fair= */ true);
+    private final Map<Shelf, VersionStatus> undelivered = new ConcurrentSkipListMap<>();
+    private final AtomicBoolean needsReview = new AtomicBoolean(true);
     private long crashesAtCursor; // guarded by advancing; a crash during a batch must not get into its witness
     private volatile boolean hasTables;
     private volatile long behind;
-    private volatile Optional<VersionStatus> undelivered = Optional.empty();
+    private boolean hasReopenedUnfit; // guarded by advancing
+    private volatile Optional<TermRow> unfit = Optional.empty();
     private volatile long lastReached = -1; // below 0 until the first look, and after a failure
 
     DossierIndex(String organisation, ServiceLink link, Catalogue catalogue, VersionReader reader, SqlLists lists) {
@@ -68,16 +82,20 @@ final class DossierIndex {
         return behind;
     }
 
-    /**
-     * For the node's health. The index never goes on without a version that is kept: a holder may only be away, and a gap would let a
-     * unique value be taken twice, or an erasure overlook a dossier. Callers are not told which version it is.
-     */
-    Optional<String> warning() {
-        return undelivered.map(
-                status -> "Searches wait for version " + status.id().number() + " of dossier "
-                        + status.id().dossier().id() + ", which is the attachment "
-                        + status.stored().commitment()
-                        + ". Bring back one of its holders. If no holder has it any more, have the governors erase that attachment.");
+    /** For the node's health. Callers are not told which versions these are. */
+    List<String> warnings() {
+        Stream<String> waiting = undelivered.values().stream()
+                .map(
+                        status -> "Searches on the shelf " + status.head().shelf() + " wait for version "
+                                + status.id().number() + " of dossier "
+                                + status.id().dossier().id() + ", which is the attachment "
+                                + status.stored().commitment()
+                                + ". Bring back one of its holders. If no holder has it any more, have the governors erase that attachment.");
+        Stream<String> leftOut = unfit.stream()
+                .map(row -> "Searches leave out versions that do not fit their kind, such as version " + row.version()
+                        + " of dossier " + row.dossier() + " of " + SafeText.line(terms.organisation())
+                        + ". Start a release that reads them, or have them erased.");
+        return Stream.concat(waiting, leftOut).toList();
     }
 
     /** Whether the last look found the cursor at a change. It asks no database; a request always does, and so notices a restore. */
@@ -85,11 +103,15 @@ final class DossierIndex {
         return lastReached == change;
     }
 
-    /** Returns once all changes that the node has now are indexed, with the number of the last. */
-    long catchUp() {
+    /**
+     * Returns once all changes that the node has now are indexed, with the number of the last. Throws while one of the shelves has a
+     * gap that is kept: its holder may only be away, and without it a unique value could be taken twice, or an erasure overlook it.
+     */
+    long catchUp(Set<Shelf> shelves) {
         long wanted = link.counters(terms.organisation()).changes();
         for (int batch = 0; batch < MAX_BATCHES_OF_A_REQUEST; batch++) {
             if (advance(wanted) >= wanted) {
+                shelves.forEach(this::fillGaps);
                 return wanted;
             }
         }
@@ -104,17 +126,99 @@ final class DossierIndex {
                 table.create();
                 hasTables = true;
             }
+            if (!hasReopenedUnfit) {
+                for (Shelf shelf : Shelf.values()) {
+                    table.rename(terms.ofUnfit(shelf), terms.ofGaps(shelf));
+                }
+                hasReopenedUnfit = true;
+            }
             Cursor cursor = trustedCursor();
             long reached = cursor.change() >= wanted ? cursor.change() : indexBatch(cursor);
             behind = Math.max(0, wanted - reached);
             lastReached = reached;
-            undelivered = Optional.empty();
             return reached;
         } catch (SQLException e) {
             throw lost(e);
         } finally {
             advancing.unlock();
         }
+    }
+
+    /** Fills the gaps that it can, and renews the warnings. Only after {@link #advance}. It asks no database while all is well. */
+    void review() {
+        if (!needsReview.getAndSet(false)) {
+            return;
+        }
+        boolean isWell = false;
+        try {
+            List<LedgerBusyException> waits = new ArrayList<>();
+            for (Shelf shelf : Shelf.values()) {
+                try {
+                    fillGaps(shelf);
+                } catch (LedgerBusyException e) {
+                    waits.add(e);
+                }
+            }
+            unfit = Stream.of(Shelf.values())
+                    .flatMap(shelf -> rows(terms.ofUnfit(shelf), List.of(), 0, 1).stream())
+                    .findFirst();
+            if (!waits.isEmpty()) {
+                throw waits.get(0);
+            }
+            isWell = unfit.isEmpty();
+        } finally {
+            needsReview.compareAndSet(false, !isWell);
+        }
+    }
+
+    /** Reads the versions first without the lock, so that a holder that is slow holds up no other shelf. */
+    private void fillGaps(Shelf shelf) {
+        long after = 0;
+        for (int batch = 0; batch < MAX_BATCHES_OF_A_REQUEST; batch++) {
+            List<TermRow> gaps = gapsAfter(shelf, after);
+            if (gaps.isEmpty()) {
+                undelivered.remove(shelf);
+                return;
+            } else if (fillingOf(gaps).isEmpty()) {
+                after = gaps.get(gaps.size() - 1).filing();
+            } else {
+                fillGapsAfter(shelf, after);
+            }
+        }
+        throw new LedgerBusyException("the index of dossiers is being built");
+    }
+
+    private List<TermRow> gapsAfter(Shelf shelf, long filing) {
+        return rows(terms.ofGaps(shelf), List.of(), filing, DossierContract.MAX_BATCH);
+    }
+
+    private void fillGapsAfter(Shelf shelf, long filing) {
+        lock();
+        try {
+            Cursor cursor = trustedCursor();
+            if (cursor.change() == 0) {
+                lastReached = -1;
+                throw new LedgerBusyException("the index of dossiers is being built");
+            }
+            apply(cursor, cursor.change(), fillingOf(gapsAfter(shelf, filing)));
+        } catch (SQLException e) {
+            throw lost(e);
+        } finally {
+            advancing.unlock();
+        }
+    }
+
+    /** A version that has been replaced is read too: its row stands for the successor until that change is indexed. */
+    private TermUpdate fillingOf(List<TermRow> gaps) {
+        TermUpdate update = new TermUpdate();
+        for (TermRow gap : gaps) {
+            VersionStatus status = reader.status(new DossierId(terms.organisation(), gap.dossier()), gap.version())
+                    .orElseThrow(() -> new LedgerBusyException("the ledger has lost blocks"));
+            if (VersionReader.stageOf(status) == Stage.DISCARDED || addVersion(status, update)) {
+                update.removeTerm(gap.term(), gap.filing());
+            }
+        }
+        return update;
     }
 
     private void lock() {
@@ -160,38 +264,53 @@ final class DossierIndex {
                 .toHex();
     }
 
+    /** A version that no holder delivers becomes a gap, and ends the batch. So the callers' pauses bound the number of gaps. */
     private long indexBatch(Cursor from) throws SQLException {
         TermUpdate update = new TermUpdate();
         long change = from.change();
         for (VersionStatus status : link.query(new ChangesAfter(new Numbered(terms.organisation(), change)))) {
             change++;
-            if (reader.isOpenToUs(status)) {
-                index(status, change == status.stored().position(), update);
-            } else if (status.head().shelf() == Shelf.SHARED) {
-                removeReplaced(status, update); // an earlier version may have been sent to us
+            boolean isOpen = reader.isOpenToUs(status);
+            if (isOpen || status.head().shelf() == Shelf.SHARED) { // an earlier version may have been sent to us
+                removeReplaced(status, update);
+            }
+            try {
+                if (isOpen) {
+                    index(status, change == status.stored().position(), update);
+                }
+            } catch (LedgerBusyException e) {
+                addGap(status, update);
+                apply(from, change, update);
+                throw e;
             }
         }
-        table.apply(terms.scope(), from, cursorAt(change), update);
+        apply(from, change, update);
         return change;
+    }
+
+    private void apply(Cursor from, long change, TermUpdate update) throws SQLException {
+        table.apply(terms.scope(), from, cursorAt(change), update);
+        if (update.hasMarks()) {
+            needsReview.set(true);
+        }
     }
 
     /** The status is that of now, and a version never returns to an earlier stage; so what has no use now is left out for good. */
     private void index(VersionStatus status, boolean isFiling, TermUpdate update) {
         Stage stage = VersionReader.stageOf(status);
-        if (stage == Stage.DRAFT || stage == Stage.CURRENT) {
-            readable(status).ifPresent(version -> {
-                if (isFiling) {
-                    addTerms(version, status.stored().position(), update);
-                } else {
-                    update.removeTerm(
-                            terms.ofDrafts(version.value().getClass()),
-                            status.stored().position());
-                }
-            });
-        } else if (!isFiling) {
-            update.removeVersion(status.stored().commitment());
+        boolean hasUse = stage == Stage.DRAFT || stage == Stage.CURRENT;
+        if (!isFiling) {
+            if (hasUse) {
+                catalogue
+                        .typesOn(status.head().shelf())
+                        .forEach(type -> update.removeTerm(
+                                terms.ofDrafts(type), status.stored().position()));
+            } else {
+                update.removeVersion(status.stored().commitment());
+            }
+        } else if (hasUse && !addVersion(status, update)) {
+            addGap(status, update);
         }
-        removeReplaced(status, update);
     }
 
     private void removeReplaced(VersionStatus status, TermUpdate update) {
@@ -201,17 +320,37 @@ final class DossierIndex {
         }
     }
 
-    /** One version that does not fit its kind must not stop all searching. */
-    private Optional<Version<Record>> readable(VersionStatus status) {
+    /**
+     * False if the version is past its term but not erased, since a hold or a longer term can bring it back. One that does not fit its
+     * kind must not stop all searching; it is read again at the next start.
+     */
+    private boolean addVersion(VersionStatus status, TermUpdate update) {
         try {
-            return reader.parse(status);
+            Optional<Version<Record>> version = reader.parse(status);
+            version.ifPresent(found -> addTerms(found, status.stored().position(), update));
+            return version.isPresent() || status.keptUntil().isEmpty() || reader.isKept(status);
         } catch (MalformedException e) {
             LOG.warn("{} is left out of the index: {}", status.id(), e.getMessage());
-            return Optional.empty();
+            addMark(terms.ofUnfit(status.head().shelf()), status, update);
+            return true;
         } catch (LedgerBusyException e) {
-            undelivered = Optional.of(status);
+            undelivered.put(status.head().shelf(), status);
+            needsReview.set(true);
             throw e;
         }
+    }
+
+    private void addGap(VersionStatus status, TermUpdate update) {
+        addMark(terms.ofGaps(status.head().shelf()), status, update);
+    }
+
+    private void addMark(String term, VersionStatus status, TermUpdate update) {
+        TermRow row = new TermRow(
+                term,
+                status.stored().position(),
+                status.id().dossier().id(),
+                status.id().number());
+        update.addMark(row, status.stored().commitment(), terms.scope());
     }
 
     private void addTerms(Version<Record> version, long filing, TermUpdate update) {

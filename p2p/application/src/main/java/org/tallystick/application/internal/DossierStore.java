@@ -147,7 +147,7 @@ record DossierStore(
         if (!by.isUnique()) {
             throw new IllegalArgumentException("the index " + by.name() + " is not unique");
         }
-        searchable().catchUp();
+        catchUp(by.type());
         Set<String> terms = values.stream()
                 .map(value -> searchable().terms().ofValue(by, value))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
@@ -163,26 +163,27 @@ record DossierStore(
     @Override
     public <T> Page<T> lookup(Index<T> by, Object value, long after, int max) {
         catalogue.requireKept(by);
-        return page(rowsAfter(searchable().terms().ofValue(by, value), max), eachOnce(by.type()), after, max);
+        return page(
+                by.type(), rowsAfter(searchable().terms().ofValue(by, value), max), eachOnce(by.type()), after, max);
     }
 
     @Override
     public <T extends Record> Page<T> all(Class<T> kind, long after, int max) {
         String term = searchable().terms().ofKind(catalogue.of(kind).type());
-        return page(rowsAfter(term, max), eachOnce(kind), after, max);
+        return page(kind, rowsAfter(term, max), eachOnce(kind), after, max);
     }
 
     @Override
     public <T extends Record> Page<T> drafts(Class<T> kind, long after, int max) {
         String term = searchable().terms().ofDrafts(catalogue.of(kind).type());
-        return page(rowsAfter(term, max), row -> draftIn(row, kind), after, max);
+        return page(kind, rowsAfter(term, max), row -> draftIn(row, kind), after, max);
     }
 
     @Override
     public <T extends Record> Page<T> newest(Class<T> kind, long before, int max) {
         String term = searchable().terms().ofKind(catalogue.of(kind).type());
         long start = before == 0 ? Long.MAX_VALUE : before;
-        return page(position -> searchable().rowsBefore(term, position, max + 1), eachOnce(kind), start, max);
+        return page(kind, position -> searchable().rowsBefore(term, position, max + 1), eachOnce(kind), start, max);
     }
 
     private LongFunction<List<TermRow>> rowsAfter(String term, int max) {
@@ -191,12 +192,13 @@ record DossierStore(
 
     /** @param rowsFrom gives at most one row more than {@code max} */
     private <T> Page<T> page(
+            Class<T> kind,
             LongFunction<List<TermRow>> rowsFrom,
             Function<TermRow, Optional<Version<T>>> versionOf,
             long after,
             int max) {
         requirePageSize(max);
-        searchable().catchUp();
+        catchUp(kind);
         List<Version<T>> found = new ArrayList<>();
         long position = after;
         List<TermRow> rows;
@@ -256,7 +258,7 @@ record DossierStore(
             return all(type, 0, max).versions();
         }
         Kind<T> kind = catalogue.of(type);
-        searchable().catchUp();
+        catchUp(type);
         Map<Hash, Version<T>> found = new LinkedHashMap<>();
         for (List<String> terms : List.of(wholeWords(type, wanted), beginnings(type, wanted))) {
             for (TermRow row : searchable().rows(terms.get(0), terms.subList(1, terms.size()), 0, MAX_PAGE)) {
@@ -291,6 +293,10 @@ record DossierStore(
         if (max < 1 || max > MAX_PAGE) {
             throw new IllegalArgumentException("a page has 1 to " + MAX_PAGE + " versions, not " + max);
         }
+    }
+
+    private void catchUp(Class<?> kind) {
+        searchable().catchUp(Set.of(Catalogue.shelfOf(catalogue.of(kind))));
     }
 
     DossierIndex searchable() {

@@ -114,7 +114,8 @@ final class Filing {
         long stamp = store.reader().stamp();
         Optional<Long> seen = uniqueTerms.isEmpty()
                 ? Optional.empty()
-                : Optional.of(store.searchable().catchUp());
+                : Optional.of(store.searchable()
+                        .catchUp(checked.stream().map(Checked::shelf).collect(Collectors.toSet())));
         List<Call<?>> discards = seen.isEmpty() ? List.of() : displacedDrafts(filer, checked, uniqueTerms);
         List<FileVersion> calls = checked.stream()
                 .map(one -> new FileVersion(

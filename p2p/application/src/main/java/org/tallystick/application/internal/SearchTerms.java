@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import org.tallystick.application.DossierContract.Shelf;
 import org.tallystick.application.Dossiers.Index;
 import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.model.Hash;
@@ -25,6 +26,16 @@ record SearchTerms(String organisation, Function<String, Hash> secret) {
 
     String ofDrafts(Class<?> kind) {
         return term(kind, "drafts", "");
+    }
+
+    /** Of the versions that could not be read yet. */
+    String ofGaps(Shelf shelf) {
+        return term(Void.class, "gaps", shelf.name());
+    }
+
+    /** Of the versions that did not fit their kind. */
+    String ofUnfit(Shelf shelf) {
+        return term(Void.class, "unfit", shelf.name());
     }
 
     String ofWord(Class<?> kind, String word) {

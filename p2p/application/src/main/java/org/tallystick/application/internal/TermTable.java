@@ -33,9 +33,24 @@ record TermTable(SqlConnections database) {
         private final List<List<Object>> added = new ArrayList<>();
         private final List<List<Object>> removedTerms = new ArrayList<>();
         private final List<List<Object>> removedVersions = new ArrayList<>();
+        private boolean hasMarks;
 
         void add(TermRow row, Hash commitment, String scope) {
             added.add(List.of(row.term(), row.filing(), row.dossier(), row.version(), commitment, scope));
+        }
+
+        /** Adds a row that stands for a version which has not been read. */
+        void addMark(TermRow row, Hash commitment, String scope) {
+            add(row, commitment, scope);
+            hasMarks = true;
+        }
+
+        boolean hasMarks() {
+            return hasMarks;
+        }
+
+        boolean isEmpty() {
+            return added.isEmpty() && removedTerms.isEmpty() && removedVersions.isEmpty();
         }
 
         void removeTerm(String term, long filing) {
@@ -130,6 +145,14 @@ record TermTable(SqlConnections database) {
             }
             return null;
         });
+    }
+
+    /** Gives all rows of a term another one. It writes nothing if there are none. */
+    void rename(String term, String next) throws SQLException {
+        if (!rows(term, List.of(), 0, 1).isEmpty()) {
+            database.write(
+                    sql -> SqlConnections.update(sql, "update " + NAME + " set term = ? where term = ?", next, term));
+        }
     }
 
     /** The rows of a term after a filing, in order, of versions that also have some other terms. */
