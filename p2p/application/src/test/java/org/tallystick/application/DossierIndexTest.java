@@ -13,6 +13,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,7 @@ import org.tallystick.application.Club.RegisterVendor;
 import org.tallystick.application.Club.Vendor;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.internal.OperationSender;
 import org.tallystick.contract.attachments.AttachmentRecords.Erase;
 import org.tallystick.contract.attachments.AttachmentRecords.KeepUntil;
 import org.tallystick.model.Hash;
@@ -31,7 +33,7 @@ import org.tallystick.projection.SqlProjection;
 
 /** The index of dossiers when the node or its database has lost something. */
 class DossierIndexTest {
-    private static final Locker LOCKER = new Locker(1, "attic", "Anna");
+    private static final Locker LOCKER = new Locker(1, "boathouse", "Anna");
 
     private Club club;
 
@@ -177,9 +179,18 @@ class DossierIndexTest {
     }
 
     private static List<Locker> lockers(Kit kit) {
-        return kit.dossiers().lookup(Club.BY_DOOR, LOCKER.number()).stream()
+        return OperationSender.until("an answer", () -> lookUp(kit)).stream()
                 .map(Version::value)
                 .toList();
+    }
+
+    /** Empty while the node is busy, as it can be just after its start. */
+    private static Optional<List<Version<Locker>>> lookUp(Kit kit) {
+        try {
+            return Optional.of(kit.dossiers().lookup(Club.BY_DOOR, LOCKER.number()));
+        } catch (LedgerBusyException e) {
+            return Optional.empty();
+        }
     }
 
     private static Path onlyAttachmentIn(Path store) throws IOException {
