@@ -18,6 +18,7 @@ tests:
       - {series: 'tallystick_decisions_waiting', values: '0+0x9 1+0x10'}
       - {series: 'tallystick_attachments_pending_orders{organisation="assen"}', values: '0+0x9 2+0x10'}
       - {series: 'tallystick_attachments_pending_orders{organisation="breda"}', values: '0+0x20'}
+      - {series: 'tallystick_attachments_shortened_timestamp_seconds{organisation="assen"}', values: '0+0x10 630+0x9'}
       - {series: 'tallystick_quota_daily_bytes{organisation="assen"}', values: '100+0x20'}
       - {series: 'tallystick_quota_daily_used_bytes{organisation="assen"}', values: '50+0x9 95+0x10'}
       - {series: 'tallystick_quota_state_bytes{organisation="assen"}', values: '100+0x20'}
@@ -42,6 +43,7 @@ tests:
           - {value: 1, labels: '{alertname="TallystickVersionMissing"}'}
           - {value: 1, labels: '{alertname="TallystickDecisionWaits"}'}
           - {value: 1, labels: '{alertname="TallystickErasurePending"}'}
+          - {value: 1, labels: '{alertname="TallystickTermShortened"}'}
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 16m
         exp_samples:
@@ -54,6 +56,7 @@ tests:
           - {value: 1, labels: '{alertname="TallystickVersionMissing"}'}
           - {value: 1, labels: '{alertname="TallystickDecisionWaits"}'}
           - {value: 1, labels: '{alertname="TallystickErasurePending"}'}
+          - {value: 1, labels: '{alertname="TallystickTermShortened"}'}
           - {value: 1, labels: '{alertname="TallystickClockWrong"}'}
           - {value: 1, labels: '{alertname="TallystickCertificateAtRisk"}'}
           - {value: 2, labels: '{alertname="TallystickQuotaNearlyUsed"}'}

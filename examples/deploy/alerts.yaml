@@ -74,3 +74,7 @@ groups:
         for: 1m
         labels: {severity: ticket}
         annotations: {summary: "Erasure orders of {{ $labels.organisation }} that can still be called off: {{ $value }}", runbook: "operating.md#a-decision-or-an-erasure-waits"}
+      - alert: TallystickTermShortened
+        expr: time() - (tallystick_attachments_shortened_timestamp_seconds > 0) < 86400
+        labels: {severity: ticket}
+        annotations: {summary: "Attachments of {{ $labels.organisation }} have got a shorter term or call-off period", runbook: "operating.md#a-decision-or-an-erasure-waits"}

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -20,6 +21,7 @@ import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.Deposit.DepositTerms;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureReceipt;
+import org.tallystick.contract.attachments.AttachmentRecords.KeepUntil;
 import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
 import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
@@ -176,11 +178,21 @@ class TrueReceiptsIT extends Holders {
         assertThat(pendingOrders()).isZero();
         assertThat(file(ARCHIVE, goes)).isEmpty();
         assertThat(read(ARCHIVE, stays).child()).isEqualTo(CHILD);
+
+        assertThat(metric("shortened_timestamp_seconds")).isZero();
+        call(
+                OFFICER,
+                new KeepUntil(stays, node(TOWN).now().plus(Duration.ofHours(49)).truncatedTo(ChronoUnit.SECONDS)));
+        assertThat(metric("shortened_timestamp_seconds")).isPositive();
     }
 
     private double pendingOrders() {
+        return metric("pending_orders");
+    }
+
+    private double metric(String name) {
         return node(TOWN).operations().metrics().series().stream()
-                .filter(series -> series.family().equals("tallystick_attachments_pending_orders"))
+                .filter(series -> series.family().equals("tallystick_attachments_" + name))
                 .mapToDouble(series -> series.value())
                 .sum();
     }

@@ -285,10 +285,10 @@ public final class AttachmentsContract extends AttachmentRecords {
         if (call.callOffHours() < old.callOffHours()) {
             // Otherwise one stolen key could set the period to zero and erase at once.
             noOrderBefore = old.earliestErasure(context.timestamp());
-            context.emit(new CallOffShortened(dataClass, call.callOffHours()));
+            orders().announce(context, dataClass, new CallOffShortened(dataClass, call.callOffHours()));
         }
         if (call.days() < old.days()) {
-            context.emit(new ClassTermShortened(dataClass, call.days()));
+            orders().announce(context, dataClass, new ClassTermShortened(dataClass, call.days()));
         }
         StoredClass next = new StoredClass(call.days(), call.callOffHours(), noOrderBefore, named, old.grants());
         if (!next.equals(old)) {
@@ -426,7 +426,7 @@ public final class AttachmentsContract extends AttachmentRecords {
                     holders().stored(context, old.terms().dataClass()).earliestErasure(now);
             boolean mayEraseAtOnce = earliest.equals(now);
             require(mayEraseAtOnce || !call.until().isBefore(earliest), new TooSoon(earliest));
-            context.emit(new TermShortened(call.commitment(), call.until()));
+            orders().announce(context, old.terms().dataClass(), new TermShortened(call.commitment(), call.until()));
         }
         entries().put(context, old.keptUntil(call.until()));
     }

@@ -11,6 +11,7 @@ import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Deposit.DataClass;
+import org.tallystick.contract.Event;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.attachments.AttachmentRecords.AlreadyOrdered;
@@ -34,6 +35,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.UnderLegalHold;
 import org.tallystick.contract.attachments.AttachmentRecords.WrongWord;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.contract.Acts;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -178,6 +180,16 @@ record ErasureOrders(
             throw new ContractRevert(new WrongWord());
         }
         holders.confirm(call.upTo(), context);
+    }
+
+    /** A shortening lets attachments go without a pending order. So those who watch a class's period must hear of it too. */
+    void announce(CallContext context, DataClass dataClass, Event shortening) throws ContractRevert {
+        context.emit(shortening);
+        if (holders.stored(context, dataClass)
+                .earliestErasure(context.timestamp())
+                .isAfter(context.timestamp())) {
+            Acts.noteShortening(context, dataClass.organisation());
+        }
     }
 
     void callOff(CallOff call, CallContext context) throws ContractRevert {

@@ -28,6 +28,7 @@ public final class Acts {
 
     private static final long NEVER = -1;
     private static final String BY_GOVERNORS = " by the governors";
+    private static final String SHORTENING = "shortening";
 
     /**
      * The last act of a kind on a subject.
@@ -77,6 +78,17 @@ public final class Acts {
 
     static Instant lastTime(StateReader state, String kind, Bytes subject) {
         return Instant.ofEpochMilli(LastAct.read(state, keyOf(kind, subject)).at());
+    }
+
+    /** Notes for the metrics that an organisation has shortened a term or a call-off period of its attachments. */
+    public static void noteShortening(CallContext context, String organisation) {
+        context.noteAct(SHORTENING, Bytes.utf8(organisation));
+    }
+
+    /** When it last did, by the state of the contract {@code attachments}. */
+    public static Optional<Instant> lastShortening(StateReader state, String organisation) {
+        return Optional.of(lastTime(state, SHORTENING, Bytes.utf8(organisation)))
+                .filter(time -> time.toEpochMilli() != NEVER);
     }
 
     /** Whether {@link CallContext#requireNotOvertaken} would revert. */

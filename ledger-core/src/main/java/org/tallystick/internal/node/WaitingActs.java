@@ -1,5 +1,6 @@
 package org.tallystick.internal.node;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.members.QuotaRecords.QuotaUse;
+import org.tallystick.internal.contract.Acts;
 import org.tallystick.internal.execution.BlockState;
 
 /** Metrics of decisions and erasure orders that can still be called off. A delay protects only if a person hears of it in time. */
@@ -33,7 +35,7 @@ final class WaitingActs {
         return List.of(gauge("decisions_waiting", "Approved proposals that have not run yet", Map.of(), waiting));
     }
 
-    /** The pending orders of each organisation that has a class or a quota, so that those of one hide none of another. */
+    /** Pending orders and the last shortening, for each organisation that has a class or a quota, so that none hides another's. */
     static List<Metrics.Series> erasures(BlockState head, List<QuotaUse> quotas) {
         SortedMap<String, Integer> counts = Register.TABLES.countPendingOrders(head.of(AttachmentsContract.ID));
         quotas.forEach(use -> counts.putIfAbsent(use.organisation(), 0));
@@ -43,6 +45,14 @@ final class WaitingActs {
                 "Erasure orders that can still be called off",
                 Map.of("organisation", organisation),
                 count)));
+        counts.keySet()
+                .forEach(organisation -> series.add(gauge(
+                        "attachments_shortened_timestamp_seconds",
+                        "When a term or period was last shortened in a class with a call-off period; 0 for never",
+                        Map.of("organisation", organisation),
+                        Acts.lastShortening(head.of(AttachmentsContract.ID), organisation)
+                                .orElse(Instant.EPOCH)
+                                .getEpochSecond())));
         return series;
     }
 

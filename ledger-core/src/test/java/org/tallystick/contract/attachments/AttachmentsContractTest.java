@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.attachments.AttachmentRecords.AlreadyOrdered;
@@ -37,8 +41,11 @@ import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
 import org.tallystick.contract.attachments.AttachmentRecords.TooSoon;
 import org.tallystick.contract.attachments.AttachmentRecords.WrongWord;
 import org.tallystick.contract.members.MembersContract;
+import org.tallystick.internal.contract.Acts;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
+import org.tallystick.model.PublicKey;
 
 /** Holders, erasure orders and their receipts. */
 class AttachmentsContractTest extends RegisterBench {
@@ -315,6 +322,32 @@ class AttachmentsContractTest extends RegisterBench {
         assertThat(receipt(erase(bill)).order().dueAt()).isAfter(bench.now().plus(PERIOD.minusMinutes(1)));
         bench.advance(PERIOD);
         assertThat(receipt(erase(register(BILLS))).order().status()).isEqualTo(OrderStatus.IN_FORCE);
+    }
+
+    private Optional<Instant> lastShortening(String organisation) {
+        Map<Bytes, Bytes> state = bench.state(AttachmentsContract.ID);
+        return Acts.lastShortening(key -> Optional.ofNullable(state.get(key)), organisation);
+    }
+
+    @Test
+    void aShorteningIsNotedForThoseWhoWatchThePeriod() throws ContractRevert {
+        Hash bill = register(BILLS);
+        bench.call(officer, new KeepUntil(bill, bench.now().plus(TERM.plusDays(1))));
+        bench.call(officer, new KeepUntil(register(NOTES), bench.now()));
+        assertThat(lastShortening("town")).isEmpty();
+
+        List<PublicKey> holders = List.of(key("town"), key("neighbour"));
+        List<Call<?>> shortenings = List.of(
+                new KeepUntil(bill, bench.now().plus(PERIOD.plusDays(1))),
+                new SetClass(BILLS, 1, (int) PERIOD.toHours(), holders),
+                new SetClass(BILLS, 1, 0, holders));
+        for (Call<?> shortening : shortenings) {
+            bench.advance(Duration.ofHours(1));
+            Instant before = bench.now();
+            bench.call(officer, shortening);
+            assertThat(lastShortening("town").orElseThrow()).isAfterOrEqualTo(before);
+        }
+        assertThat(lastShortening("archive")).isEmpty();
     }
 
     @Test
