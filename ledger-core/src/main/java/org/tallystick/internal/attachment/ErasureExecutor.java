@@ -5,11 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.model.Hash;
 
 /**
- * Carries out the erasure orders in the order of their turns. Each start goes through all orders, since files may have been put
- * back. One thread at a time erases; any thread may ask for the progress.
+ * Carries out the erasure orders in the order of their turns. Each start goes through all orders or all files, since files may
+ * have been put back. One thread at a time erases; any thread may ask for the progress.
  */
 final class ErasureExecutor {
 
@@ -27,6 +28,7 @@ final class ErasureExecutor {
     private final Predicate<Hash> isArriving;
     private final Consumer<Hash> forget;
     private volatile Progress progress;
+    private boolean hasBegun;
 
     /**
      * Makes an executor that has carried out nothing.
@@ -59,6 +61,10 @@ final class ErasureExecutor {
      * @return whether all these orders have been carried out
      */
     boolean carryOutUpTo(long lastTurn) throws IOException {
+        if (!hasBegun && files.all().size() < lastTurn) {
+            eraseByEntries(lastTurn);
+        }
+        hasBegun = true;
         long carriedOut = progress.turn();
         boolean waitsForCopy = false;
         List<Hash> held = new ArrayList<>();
@@ -75,5 +81,18 @@ final class ErasureExecutor {
         files.erase(held);
         progress = new Progress(progress.history(), carriedOut);
         return !waitsForCopy;
+    }
+
+    /**
+     * Asks for the entry of each file, so that millions of orders of other organisations delay no start. Only before the node has been
+     * current, when no copy is arriving and no other work waits.
+     */
+    private void eraseByEntries(long lastTurn) throws IOException {
+        files.erase(files.all().stream()
+                .filter(commitment -> register.entry(commitment)
+                        .flatMap(Registration::erasure)
+                        .isPresent())
+                .toList());
+        progress = new Progress(progress.history(), lastTurn);
     }
 }

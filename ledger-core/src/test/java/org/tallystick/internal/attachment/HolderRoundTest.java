@@ -5,12 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.tallystick.contract.Deposit.DepositTerms;
 import org.tallystick.contract.attachments.AttachmentRecords.CheckIn;
+import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.testkit.store.InMemoryAttachments;
 
@@ -72,6 +78,47 @@ class HolderRoundTest {
         link.calls.clear();
         run();
         assertThat(link.calls).isEmpty();
+    }
+
+    private Hash storeWithEntry(String name, Optional<Long> erasure) throws IOException {
+        Hash terms = Sha256.hash(Bytes.utf8(name));
+        Hash commitment = parts.files()
+                .put(
+                        "town",
+                        ScriptedLink.NOW,
+                        () -> {},
+                        out -> AttachmentContent.write(terms, List.of(), SaltSource.SECURE, out))
+                .commitment();
+        AccountId person = new AccountId(terms);
+        DepositTerms deposit =
+                new DepositTerms("Bill", ScriptedLink.BENEFITS, person, person, Optional.empty(), ScriptedLink.NOW);
+        link.entries.put(
+                commitment,
+                new Registration(
+                        commitment,
+                        deposit,
+                        ScriptedLink.NOW,
+                        ScriptedLink.NOW,
+                        List.of(),
+                        Optional.empty(),
+                        erasure,
+                        List.of()));
+        return commitment;
+    }
+
+    @Test
+    void theOrdersOfOthersDoNotDelayAStartAndAFileThatWasPutBackStillGoes() throws IOException {
+        Hash stays = storeWithEntry("stays", Optional.empty());
+        storeWithEntry("put back", Optional.of(1L));
+        for (int order = 0; order < 1_000; order++) {
+            link.order(ScriptedLink.ARCHIVE);
+        }
+
+        run();
+
+        assertThat(parts.lease().isCurrent()).isTrue();
+        assertThat(link.ordersRead).isZero();
+        assertThat(parts.files().all()).containsExactly(stays);
     }
 
     @Test

@@ -74,6 +74,7 @@ final class ScriptedLink implements AttachmentLink {
     List<String> due = List.of();
 
     long transactionsOfOthers;
+    int ordersRead;
 
     private final List<Hash> blocks = new ArrayList<>(List.of(Sha256.hash(Bytes.utf8("genesis"))));
     private final List<ErasureOrder> orders = new ArrayList<>();
@@ -131,6 +132,7 @@ final class ScriptedLink implements AttachmentLink {
             Optional<Long> turn = isInvited ? Optional.of(confirmed) : Optional.empty();
             return (R) new Duties(totals, turn, lastCheckIn.store(), lastCheckIn.holdsFor(), 0);
         } else if (query instanceof OrderInTurn order) {
+            ordersRead++;
             return (R) Optional.of(orders.get((int) order.turn() - 1));
         } else if (query instanceof RulesOf) {
             return (R) new ClassRules(1, 0, List.copyOf(holders), List.of(), List.of());
