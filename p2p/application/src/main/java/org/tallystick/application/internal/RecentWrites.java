@@ -31,12 +31,21 @@ final class RecentWrites {
         }
     }
 
-    private final Map<IntentId, Known> writes = new LinkedHashMap<>(); // the oldest first
+    /** A caller can give all its numbers one hash code. The map then needs an order, or it searches them one by one. */
+    private record OrderedId(IntentId id) implements Comparable<OrderedId> {
+        @Override
+        public int compareTo(OrderedId other) {
+            int byKey = id.key().compareTo(other.id.key());
+            return byKey != 0 ? byKey : Long.compare(id.number(), other.id.number());
+        }
+    }
+
+    private final Map<OrderedId, Known> writes = new LinkedHashMap<>(); // the oldest first
     private long answerBytes;
 
     /** The answer of an earlier arrival; refuses another request under the same number. */
     synchronized Optional<CompletableFuture<Bytes>> find(IntentId id, Intent intent) {
-        Known known = writes.get(id);
+        Known known = writes.get(new OrderedId(id));
         Operation.require(known == null || known.intent.equals(intent), "NumberUsed");
         return Optional.ofNullable(known).map(found -> found.answer.copy());
     }
@@ -44,28 +53,29 @@ final class RecentWrites {
     /** Runs a write on this thread unless it is known. One that ends as busy is forgotten, so that it can be tried again. */
     CompletableFuture<Bytes> once(IntentId id, Intent intent, Supplier<Bytes> write) {
         CompletableFuture<Bytes> answer = new CompletableFuture<>();
+        OrderedId key = new OrderedId(id);
         Known own = new Known(intent, answer);
         synchronized (this) {
             Optional<CompletableFuture<Bytes>> earlier = find(id, intent);
             if (earlier.isPresent()) {
                 return earlier.get();
             }
-            writes.put(id, own);
+            writes.put(key, own);
         }
         try {
             Bytes json = write.get();
-            weigh(id, own, json.size());
+            weigh(key, own, json.size());
             answer.complete(json);
         } catch (RuntimeException | Error e) {
             if (e instanceof LedgerBusyException) {
-                remove(id);
+                remove(key);
             }
             answer.completeExceptionally(e);
         }
         return answer.copy();
     }
 
-    private synchronized void weigh(IntentId id, Known known, int bytes) {
+    private synchronized void weigh(OrderedId id, Known known, int bytes) {
         if (writes.containsKey(id)) {
             known.bytes = bytes;
             answerBytes += bytes;
@@ -73,7 +83,7 @@ final class RecentWrites {
         trim();
     }
 
-    private synchronized void remove(IntentId id) {
+    private synchronized void remove(OrderedId id) {
         Known known = writes.remove(id);
         answerBytes -= known == null ? 0 : known.bytes;
     }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.application.DossierContract.Intent;
 import org.tallystick.application.DossierContract.IntentId;
@@ -69,6 +70,22 @@ class RecentWritesTest {
         assertThat(recent.once(ID, INTENT, this::run)).isCompleted();
         recent.forgetAnswers();
         assertThatThrownBy(recent.once(ID, INTENT, this::run)::join).hasMessageEndingWith("AlreadyReceived");
+    }
+
+    /** If each write searched all others, this would take minutes, under the lock that every write needs. */
+    @Test
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void numbersWithOneHashCodeSlowNoWrite() {
+        for (long half = 0; half < RecentWrites.MAX_WRITES; half++) {
+            IntentId id = new IntentId(ID.key(), half << Integer.SIZE | half);
+            assertThat(recent.once(id, INTENT, () -> Bytes.EMPTY).isDone()).isTrue();
+        }
+        IntentId first = new IntentId(ID.key(), 0);
+        assertThat(recent.find(first, INTENT)).isPresent();
+
+        recent.expire(Instant.EPOCH.plusMillis(1));
+
+        assertThat(recent.find(first, INTENT)).isEmpty();
     }
 
     @Test

@@ -4,12 +4,14 @@ import static org.tallystick.application.Operation.require;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.tallystick.application.lists.ColumnMapping;
 import org.tallystick.application.lists.ColumnMapping.ListField;
@@ -52,7 +54,7 @@ final class ResidentList {
     private final Map<LineFlaw, List<Integer>> leftOut = new TreeMap<>();
 
     private ResidentList(MappedLines list) {
-        Set<List<String>> seen = new HashSet<>();
+        Set<String[]> seen = new TreeSet<>(Arrays::compare); // a file can give all its lines one hash code
         ColumnMapping columns = list.mapping();
         for (Line line : list.lines()) {
             Resident resident = new Resident(
@@ -77,7 +79,7 @@ final class ResidentList {
     }
 
     /** Father and son can share name and address, so only a line that equals another in every cell is repeated. */
-    private static Optional<LineFlaw> flawOf(Line line, Resident resident, Set<List<String>> seen) {
+    private static Optional<LineFlaw> flawOf(Line line, Resident resident, Set<String[]> seen) {
         if (line.hidden()) {
             return Optional.of(LineFlaw.HIDDEN);
         } else if (resident.name().isEmpty() || resident.address().isEmpty()) {
@@ -86,7 +88,7 @@ final class ResidentList {
                 .anyMatch(text -> text.length() > MAX_TEXT)) {
             return Optional.of(LineFlaw.TOO_LONG);
         }
-        return seen.add(line.cells()) ? Optional.empty() : Optional.of(LineFlaw.REPEATED);
+        return seen.add(line.cells().toArray(String[]::new)) ? Optional.empty() : Optional.of(LineFlaw.REPEATED);
     }
 
     ResidentCount count() {

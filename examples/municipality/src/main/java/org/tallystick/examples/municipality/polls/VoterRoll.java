@@ -21,11 +21,11 @@ public record VoterRoll(
 
     static VoterRoll of(String poll, Set<String> districts, List<ListedVoter> voters) {
         Map<String, Integer> atAddress = new HashMap<>();
-        Set<List<String>> persons = new HashSet<>();
+        Set<String> persons = new HashSet<>();
         for (ListedVoter voter : voters) {
             String address = plain(voter.address());
             atAddress.merge(address, 1, Integer::sum);
-            persons.add(List.of(plain(voter.name()), address));
+            persons.add(plain(voter.name()) + " " + address);
         }
         return new VoterRoll(
                 poll,

@@ -43,7 +43,7 @@ public final class TypedLines {
     private final LocalDate today;
     private final Set<String> swappedDays;
     private final Map<String, Worker> workers = new LinkedHashMap<>();
-    private final Map<List<Object>, Integer> firstRows = new HashMap<>();
+    private final Map<String, Integer> firstRows = new HashMap<>();
     private final List<WorkRemark> remarks = new ArrayList<>();
     private final List<Timesheet> sheets = new ArrayList<>();
 
@@ -159,7 +159,7 @@ public final class TypedLines {
 
     private void add(TypedLine row, String name, Slot slot, long parts) {
         String key = WorkerNames.key(name);
-        Integer first = firstRows.putIfAbsent(List.of(key, slot, parts), row.number());
+        Integer first = firstRows.putIfAbsent(key + "/" + slot + "/" + parts, row.number());
         if (first != null) {
             note(WorkFinding.REPEATED_ROW, row, first);
         }

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.tallystick.contract.Blob;
 import org.tallystick.contracts.poll.Poll;
 import org.tallystick.examples.municipality.BenchTown;
@@ -63,6 +64,22 @@ class ResidentListTest {
                 .containsExactly(new ListedVoter(1, "C. Bos", "Dijk 4, 9999 AC Kerfstede"));
         BenchTown.assertRefused("NoVoters", () -> list.votersOf(Set.of()));
         BenchTown.assertRefused("NoVoters", () -> list.votersOf(Set.of("West", "Noord")));
+    }
+
+    /** If each line were compared with all others, this would take minutes, while the uploads of all staff wait. */
+    @Test
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void linesWithOneHashCodeTakeNoLongerThanOthers() throws IOException {
+        int count = 1 << 15;
+        String lines = IntStream.range(count, 2 * count)
+                .mapToObj(
+                        line -> Integer.toBinaryString(line).replace("0", "an").replace("1", "c0") + ";Kade;O\n")
+                .collect(Collectors.joining());
+
+        List<ListedVoter> voters =
+                ResidentList.read(BenchPolls.csv("Naam;Adres;Wijk\n" + lines)).votersOf(Set.of("O"));
+
+        assertThat(VoterRoll.of("park", Set.of("O"), voters).voters()).isEqualTo(count);
     }
 
     @Test
