@@ -101,6 +101,11 @@ final class Fetches {
         return byId.isEmpty();
     }
 
+    /** The timers that take memory, also those that mean nothing any more. */
+    int timerCount() {
+        return requests.queue.size() + decisions.queue.size();
+    }
+
     /** Whether the item was asked of this peer and has not come. */
     boolean awaits(Hash id, PeerChannel peer) {
         Fetch fetch = byId.get(id);
@@ -179,7 +184,11 @@ final class Fetches {
         int round;
     }
 
-    private record Timer(Hash id, Fetch fetch, int round, long deadline) {}
+    private record Timer(Hash id, Fetch fetch, int round, long deadline) {
+        boolean isOvertaken() {
+            return fetch.round != round;
+        }
+    }
 
     /** Timers of one length, so that the first to start is the first to run out; one task in the loop serves all. */
     private final class Timers {
@@ -187,6 +196,10 @@ final class Fetches {
         private boolean scheduled;
 
         void add(Hash id, Fetch fetch, Duration length) {
+            // A peer can end any number of fetches behind one that it leaves open.
+            if (queue.size() > 2 * Math.max(max, byId.size())) {
+                queue.removeIf(Timer::isOvertaken);
+            }
             queue.add(new Timer(id, fetch, fetch.round, io.now() + length.toNanos()));
             schedule();
         }
@@ -198,7 +211,7 @@ final class Fetches {
         }
 
         private void skipOvertaken() {
-            while (!queue.isEmpty() && queue.peek().fetch.round != queue.peek().round) {
+            while (!queue.isEmpty() && queue.peek().isOvertaken()) {
                 queue.poll();
             }
         }
@@ -216,7 +229,7 @@ final class Fetches {
             long now = io.now();
             while (!queue.isEmpty() && queue.peek().deadline - now <= 0) {
                 Timer timer = queue.poll();
-                if (timer.fetch.round == timer.round) {
+                if (!timer.isOvertaken()) {
                     askNext.accept(timer.id);
                 }
             }

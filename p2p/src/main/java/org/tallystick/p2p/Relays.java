@@ -16,7 +16,7 @@ import org.tallystick.spi.transport.MessageKind;
  * hop, at a limited rate for each peer, above which messages are dropped. Only validators reach validators. I/O thread only.
  */
 final class Relays {
-    private static final int MAX_DEAD_ENDS = 1024;
+    private static final int MAX_DEAD_ENDS_OF_A_PEER = 128;
     private static final long DEAD_END_NANOS = 2_000_000_000L;
     private static final int MAX_BYTES = MessageKind.CONSENSUS.maxBytes();
     private static final int MESSAGES_PER_SECOND = 200;
@@ -28,14 +28,9 @@ final class Relays {
     private final SafeListener listener;
     private final Map<PeerChannel, Rate> asked = new HashMap<>();
     private final Map<PeerChannel, Rate> received = new HashMap<>();
-    private final Map<DeadEnd, Long> deadEnds = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
 
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<DeadEnd, Long> eldest) {
-            return size() > MAX_DEAD_ENDS;
-        }
-    };
+    /** The nodes that each peer has called unreachable, and when; the oldest first. */
+    private final Map<PeerChannel, Map<NodeId, Long>> deadEnds = new HashMap<>();
 
     Relays(IoThread io, NodeRuntime runtime, PeerTable peers, SafeListener listener) {
         this.io = io;
@@ -54,7 +49,7 @@ final class Relays {
         long now = io.now();
         List<PeerChannel> candidates = new ArrayList<>(peers.all());
         candidates.removeIf(peer -> {
-            Long since = deadEnds.get(new DeadEnd(target, peer.peer()));
+            Long since = deadEnds.getOrDefault(peer, Map.of()).get(target);
             return since != null && now - since < DEAD_END_NANOS;
         });
         if (!candidates.isEmpty()) {
@@ -97,21 +92,24 @@ final class Relays {
     /** A peer has no connection to a node. */
     void onUnreachable(PeerChannel from, ByteBuf body) throws ProtocolViolation {
         Wire.Unreachable message = Frames.read(Wire.Unreachable.parser(), body);
-        DeadEnd end = new DeadEnd(Frames.readId(message.getTarget().toByteArray()), from.peer());
-        deadEnds.remove(end); // so that it becomes the youngest
-        deadEnds.put(end, io.now());
+        NodeId target = Frames.readId(message.getTarget().toByteArray());
+        Map<NodeId, Long> ofPeer = deadEnds.computeIfAbsent(from, peer -> new LinkedHashMap<>());
+        ofPeer.remove(target); // so that it becomes the youngest
+        ofPeer.put(target, io.now());
+        if (ofPeer.size() > MAX_DEAD_ENDS_OF_A_PEER) {
+            ofPeer.remove(ofPeer.keySet().iterator().next());
+        }
     }
 
     void onDown(PeerChannel peer) {
         asked.remove(peer);
         received.remove(peer);
+        deadEnds.remove(peer);
     }
 
     private Rate rateOf(Map<PeerChannel, Rate> rates, PeerChannel peer) {
         return rates.computeIfAbsent(peer, p -> new Rate(io.now()));
     }
-
-    private record DeadEnd(NodeId target, NodeId relay) {}
 
     /** The rates of one peer; the reserves take two messages of the largest size. */
     private static final class Rate {

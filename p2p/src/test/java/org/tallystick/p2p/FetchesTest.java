@@ -82,6 +82,20 @@ class FetchesTest {
     }
 
     @Test
+    void fetchesThatEndBehindAnOpenOneLeaveFewTimers() {
+        fetches.begin(ITEM, first);
+        for (int number = 10; number < 1_000; number++) {
+            assertThat(fetches.begin(item(number), first)).isTrue();
+            assertThat(fetches.next(item(number))).isNull(); // the peer says that it lacks the item
+        }
+        fetches.begin(item(2), second);
+
+        assertThat(fetches.timerCount()).isLessThanOrEqualTo(2 * MAX + 1);
+        port.advance(PATIENCE.multipliedBy(2));
+        assertThat(askedAgain).containsExactly(ITEM, item(2));
+    }
+
+    @Test
     void whatAPeerOwesIsAskedOfOthersWhenItIsGone() {
         fetches.begin(ITEM, first);
         fetches.begin(item(2), first);

@@ -8,6 +8,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.model.NodeId;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.SignatureScheme;
 import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.PeerInfo;
 import org.tallystick.testkit.net.TestNode;
@@ -60,6 +62,37 @@ class RelaysTest extends TransportTestBase {
         relay.network().send(idOf(TARGET), MessageKind.CONSENSUS, new byte[1]);
 
         assertThat(target.expect(FrameType.CONSENSUS).body()).isNotEmpty();
+    }
+
+    @Test
+    void aPeerThatNamesManyUnreachableNodesDisplacesOnlyItsOwn() {
+        PlayedPort port = new PlayedPort();
+        LedgerPeers ledger = port.open(1, node -> true);
+        PlayedLink honest = port.accept();
+        PlayedLink hostile = port.accept();
+        int ofHonest = honest.join(1, 3, 0);
+        int ofHostile = hostile.join(1, STRANGER, 0);
+        sayUnreachable(honest, ofHonest, idOf(TARGET));
+        sayUnreachable(hostile, ofHostile, idOf(TARGET));
+        for (int number = 0; number < 1_100; number++) {
+            PublicKey madeUp =
+                    new PublicKey(SignatureScheme.ED25519, item(number).toBytes());
+            sayUnreachable(hostile, ofHostile, new NodeId(madeUp));
+        }
+
+        for (int i = 0; i < 40; i++) {
+            ledger.relays().send(idOf(TARGET), new byte[1]);
+        }
+
+        assertThat(honest.received()).doesNotContain("RELAY");
+        assertThat(hostile.received()).contains("RELAY");
+    }
+
+    private static void sayUnreachable(PlayedLink peer, int channel, NodeId target) {
+        peer.sendSegment(
+                channel,
+                FrameType.UNREACHABLE.code(),
+                Frames.unreachable(target).head());
     }
 
     @Test
