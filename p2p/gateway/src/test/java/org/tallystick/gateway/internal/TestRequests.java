@@ -42,11 +42,16 @@ public final class TestRequests {
     /** "ok", or the status and reason of the problem with which a future has failed. */
     public static String outcome(CompletableFuture<?> future) {
         assertThat(future).isDone();
-        return future.handle((value, fault) -> fault == null ? "ok" : describe(HttpProblem.of(fault)))
+        return future.handle((value, fault) -> fault == null ? "ok" : describe(problemOf(fault)))
                 .join();
     }
 
     public static String describe(HttpProblem problem) {
         return problem.status().code() + " " + problem.reason();
+    }
+
+    /** The problem that a fault means for the client. Nothing is logged. */
+    public static HttpProblem problemOf(Throwable fault) {
+        return HttpProblem.of(fault, unexpected -> {});
     }
 }

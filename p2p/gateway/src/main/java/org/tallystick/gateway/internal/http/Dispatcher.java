@@ -44,6 +44,7 @@ final class Dispatcher {
     private final NodeRuntime runtime;
     private final WorkBudgets budgets;
     private final RequestCharges charges;
+    private final FaultLog faults;
     private final LongSupplier headHeight;
     private final Map<RouteWorker, JobQueue> workers = new EnumMap<>(RouteWorker.class);
 
@@ -70,6 +71,7 @@ final class Dispatcher {
         this.runtime = runtime;
         this.budgets = budgets;
         this.charges = new RequestCharges(budgets);
+        this.faults = new FaultLog(runtime::nanoTime);
         this.headHeight = headHeight;
         workers.put(RouteWorker.INLINE, new FairWorker("bodies", runtime, budgets)); // only for large bodies
         workers.put(RouteWorker.BLOCKS, new FairWorker("blocks", runtime, budgets));
@@ -99,6 +101,11 @@ final class Dispatcher {
                         progress.reply().completeExceptionally(fault);
                     }
                 });
+    }
+
+    /** The problem that a fault means for the client. An unexpected fault is logged, within a limit. */
+    HttpProblem problemOf(Throwable fault) {
+        return HttpProblem.of(fault, faults::add);
     }
 
     /** Completes if the client of an open stream may still read it, and otherwise fails with an {@link HttpProblem}. */
@@ -191,7 +198,7 @@ final class Dispatcher {
             requireMinHeight(admitted);
             return admitted.route().handler().handle(admitted.request());
         } catch (Exception e) {
-            HttpProblem problem = HttpProblem.of(e);
+            HttpProblem problem = problemOf(e);
             if (admitted.route().worker() == RouteWorker.QUERIES) { // here, as the client may have hung up
                 charges.chargeFailedQuery(admitted.request().payer(), problem);
             }

@@ -155,7 +155,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
                 onEndOfBody(request.orElseThrow());
             }
         } catch (RuntimeException e) {
-            refuse(HttpProblem.of(e));
+            refuse(site.dispatcher().problemOf(e));
         }
     }
 
@@ -255,7 +255,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
             lease.releaseBytes();
         }
         if (fault != null) {
-            sendProblem(HttpProblem.of(fault));
+            sendProblem(site.dispatcher().problemOf(fault));
             return;
         }
         try {

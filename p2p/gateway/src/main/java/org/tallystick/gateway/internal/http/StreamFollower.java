@@ -81,7 +81,7 @@ final class StreamFollower {
             return;
         }
         if (fault != null) {
-            endWith(HttpProblem.of(fault));
+            endWith(dispatcher.problemOf(fault));
             return;
         }
         if (piece.isWithheld()) {

@@ -8,8 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.Consumer;
 import org.tallystick.api.LedgerAttachments;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.LedgerClosedException;
@@ -18,14 +17,12 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.gateway.WebApplication;
 import org.tallystick.gateway.internal.reply.Documents.NamedRecord;
 import org.tallystick.gateway.internal.reply.Documents.Problem;
-import org.tallystick.model.SafeText;
 
 /**
  * Why a request is not answered; sent as {@code application/problem+json} (RFC 9457). The message is the detail for people.
  * Clients cause most problems, so a problem has no stack trace.
  */
 public final class HttpProblem extends RuntimeException {
-    private static final Logger LOG = LoggerFactory.getLogger(HttpProblem.class);
     private static final String MALFORMED = "MALFORMED";
 
     private final HttpStatus status;
@@ -111,12 +108,12 @@ public final class HttpProblem extends RuntimeException {
         return new HttpProblem(HttpStatus.METHOD_NOT_ALLOWED, MALFORMED, detail, Optional.empty(), headers);
     }
 
-    /** The problem that a fault means for the client. An unexpected fault is logged, and its message is not shown. */
-    public static HttpProblem of(Throwable fault) {
+    /** The problem that a fault means for the client. An unexpected fault goes to {@code log}, and its message is not shown. */
+    public static HttpProblem of(Throwable fault, Consumer<Throwable> log) {
         if (fault instanceof HttpProblem problem) {
             return problem;
         } else if (fault instanceof CompletionException || fault instanceof ExecutionException) {
-            return of(fault.getCause());
+            return of(fault.getCause(), log);
         } else if (fault instanceof NumberFormatException) {
             return malformed("expected a number: " + fault.getMessage());
         } else if (fault instanceof MalformedException || fault instanceof IllegalArgumentException) {
@@ -135,7 +132,7 @@ public final class HttpProblem extends RuntimeException {
         } else if (fault instanceof LedgerClosedException || fault instanceof InterruptedException) {
             return new HttpProblem(HttpStatus.SERVICE_UNAVAILABLE, "NOT_RUNNING", "the node is closing");
         }
-        LOG.warn("a request failed", SafeText.thrown(fault));
+        log.accept(fault);
         return new HttpProblem(
                 HttpStatus.INTERNAL_SERVER_ERROR, "INTERNAL", "the node could not answer; its log has the reason");
     }

@@ -15,7 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.TestRequests;
 
 class GatewayAddressesTest {
     private static final URI OUTER = URI.create("https://example.org/town/");
@@ -30,7 +30,7 @@ class GatewayAddressesTest {
     }
 
     private Map<String, String> headersOfRefusal(String target) {
-        return HttpProblem.of(catchThrowable(() -> addresses.resolve(get(target, "example.org"))))
+        return TestRequests.problemOf(catchThrowable(() -> addresses.resolve(get(target, "example.org"))))
                 .answer()
                 .headers();
     }

@@ -12,7 +12,7 @@ import org.tallystick.gateway.internal.TestRequests;
 
 class HttpProblemTest {
     private static String problemOf(Throwable fault) {
-        return TestRequests.describe(HttpProblem.of(fault));
+        return TestRequests.describe(TestRequests.problemOf(fault));
     }
 
     @Test
@@ -28,8 +28,8 @@ class HttpProblemTest {
 
     @Test
     void anUnexpectedFaultTellsTheClientNothingOfItself() {
-        HttpAnswer answer =
-                HttpProblem.of(new IllegalStateException("/secret/path")).answer();
+        HttpAnswer answer = TestRequests.problemOf(new IllegalStateException("/secret/path"))
+                .answer();
 
         assertThat(answer.status()).isEqualTo(HttpStatus.INTERNAL_SERVER_ERROR);
         assertThat(new String(answer.body().toArray(), StandardCharsets.UTF_8))

@@ -21,7 +21,6 @@ import org.tallystick.contract.token.TokenContract;
 import org.tallystick.contracts.poll.Poll;
 import org.tallystick.gateway.internal.TestRequests;
 import org.tallystick.gateway.internal.reply.HttpAnswer;
-import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.routes.RouteTable.RouteMatch;
 import org.tallystick.model.Amount;
@@ -57,7 +56,7 @@ class RelayRoutesTest {
                         .body()
                         .toUtf8();
             } catch (Exception e) {
-                return TestRequests.describe(HttpProblem.of(e));
+                return TestRequests.describe(TestRequests.problemOf(e));
             }
         }
 

@@ -51,8 +51,8 @@ class RouteTableTest {
 
     @Test
     void aWrongMethodIsToldTheRightOnesAndAWrongPathIsNotFound() {
-        HttpProblem wrongMethod = HttpProblem.of(catchThrowable(() -> match("PUT", "/rows/token/balances")));
-        HttpProblem wrongPath = HttpProblem.of(catchThrowable(() -> match("GET", "/rows/token")));
+        HttpProblem wrongMethod = TestRequests.problemOf(catchThrowable(() -> match("PUT", "/rows/token/balances")));
+        HttpProblem wrongPath = TestRequests.problemOf(catchThrowable(() -> match("GET", "/rows/token")));
 
         assertThat(wrongMethod.answer().headers()).containsEntry("allow", "GET, POST, HEAD, OPTIONS");
         assertThat(wrongPath.status()).isEqualTo(HttpStatus.NOT_FOUND);

@@ -1,0 +1,46 @@
+package org.tallystick.gateway.internal.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class FaultLogTest {
+    private final List<String> lines = new ArrayList<>();
+    private long nowNanos;
+    private final FaultLog log =
+            new FaultLog(() -> nowNanos, (line, fault) -> lines.add(line + ": " + fault.getMessage()));
+
+    /** As the fault of an application's handler: the same outside, whatever its cause. */
+    private static Throwable thrownAt(int line, String message) {
+        Throwable cause = new IllegalStateException(message);
+        cause.setStackTrace(new StackTraceElement[] {new StackTraceElement("Book", "entry", "Book.java", line)});
+        return new IllegalStateException(message, cause);
+    }
+
+    @Test
+    void aFaultThatAClientRepeatsIsLoggedOnceAMinuteAndHidesNoOther() {
+        for (int i = 0; i < 100; i++) {
+            log.add(thrownAt(1, "no entry " + i));
+        }
+        log.add(thrownAt(2, "another"));
+        nowNanos += FaultLog.INTERVAL.toNanos();
+        log.add(thrownAt(1, "again"));
+
+        assertThat(lines)
+                .containsExactly(
+                        "a request failed: no entry 0",
+                        "a request failed: another",
+                        "a request failed, as did 99 since the last such entry: again");
+    }
+
+    @Test
+    void kindsBeyondTheLimitCountAsOne() {
+        for (int line = 1; line < 2 * FaultLog.MAX_KINDS; line++) {
+            log.add(thrownAt(line, ""));
+        }
+
+        assertThat(lines).hasSize(FaultLog.MAX_KINDS + 1);
+    }
+}
