@@ -1,23 +1,17 @@
 package org.tallystick.application.internal.pages;
 
-import com.google.zxing.BinaryBitmap;
-import com.google.zxing.DecodeHintType;
 import com.google.zxing.PlanarYUVLuminanceSource;
 import com.google.zxing.ReaderException;
-import com.google.zxing.Result;
 import com.google.zxing.WriterException;
 import com.google.zxing.common.HybridBinarizer;
-import com.google.zxing.multi.qrcode.QRCodeMultiReader;
 import com.google.zxing.qrcode.decoder.ErrorCorrectionLevel;
 import com.google.zxing.qrcode.encoder.ByteMatrix;
 import com.google.zxing.qrcode.encoder.Encoder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
 /** Draws QR codes for the pages, and reads them for browsers that cannot. It keeps and logs nothing. */
@@ -76,7 +70,7 @@ public final class QrCodes {
     }
 
     /**
-     * The text of a code in a camera's frame; empty if it shows none.
+     * The text of a code in a camera's frame; empty if it shows none, or too many patterns to try.
      *
      * @param frame 640 by 640 grey values, with gzip; what follows them is not unpacked
      * @throws IllegalArgumentException for anything else
@@ -85,10 +79,7 @@ public final class QrCodes {
         PlanarYUVLuminanceSource grey = new PlanarYUVLuminanceSource(
                 unpack(frame), FRAME_SIDE, FRAME_SIDE, 0, 0, FRAME_SIDE, FRAME_SIDE, false);
         try {
-            Result[] found = new QRCodeMultiReader()
-                    .decodeMultiple(
-                            new BinaryBitmap(new HybridBinarizer(grey)), Map.of(DecodeHintType.TRY_HARDER, true));
-            return Stream.of(found).findFirst().map(Result::getText);
+            return new QrSearch(new HybridBinarizer(grey).getBlackMatrix()).firstText();
         } catch (ReaderException e) {
             return Optional.empty();
         }

@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class QrCodesTest {
     private static byte[] gzip(byte[] content) throws IOException {
@@ -48,6 +49,36 @@ class QrCodesTest {
     @Test
     void aFrameWithoutACodeGivesNothing() throws IOException {
         assertThat(QrCodes.read(gzip(new byte[FRAME_SIDE * FRAME_SIDE]))).isEmpty();
+    }
+
+    /** Trying every three of these patterns would take a processor for an hour. */
+    @Test
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aFrameFullOfFinderPatternsGivesNothing() throws IOException {
+        int modulePixels = 2;
+        int pitch = 9; // the seven modules of a pattern, and a white one on each side
+        byte[] grey = new byte[FRAME_SIDE * FRAME_SIDE];
+        for (int pixel = 0; pixel < grey.length; pixel++) {
+            int x = pixel % FRAME_SIDE / modulePixels % pitch;
+            int y = pixel / FRAME_SIDE / modulePixels % pitch;
+            int ring = Math.max(Math.abs(x - pitch / 2), Math.abs(y - pitch / 2));
+            grey[pixel] = (byte) (ring == 2 || ring == 4 ? 0xf0 : 0);
+        }
+
+        assertThat(QrCodes.read(gzip(grey))).isEmpty();
+    }
+
+    @Test
+    void oneOfFourCodesInAFrameIsRead() throws IOException {
+        byte[] one = photograph(QrCodes.draw("A0123456789ABCDEFGHJ"));
+        byte[] four = new byte[one.length];
+        for (int pixel = 0; pixel < four.length; pixel++) {
+            int x = 2 * (pixel % FRAME_SIDE) % FRAME_SIDE;
+            int y = 2 * (pixel / FRAME_SIDE) % FRAME_SIDE;
+            four[pixel] = one[y * FRAME_SIDE + x];
+        }
+
+        assertThat(QrCodes.read(gzip(four))).contains("A0123456789ABCDEFGHJ");
     }
 
     @Test
