@@ -155,6 +155,14 @@ class ListSheetTest {
                 .containsExactly("7:30", "152:20", "0.3125");
     }
 
+    /** If each bracket were a new search for its end, 255 of them would cost milliseconds for every cell. */
+    @Test
+    void aBracketThatIsNotClosedTakesTheRestOfAFormat() throws Exception {
+        String row = "<row r='1'><c r='A1' s='6'><v>45000</v></c></row>";
+        assertThat(ListSheet.read(workbook(false, row)).get(0).lines().get(0).cells())
+                .containsExactly("45000");
+    }
+
     private static byte[] workbook(boolean from1904, String rows) {
         return workbook(from1904, rows, "http://schemas.openxmlformats.org/officeDocument/2006/relationships");
     }
@@ -174,9 +182,9 @@ class ListSheetTest {
                 </sheets></workbook>""".formatted(relations, from1904 ? "1" : "0"));
         parts.put("xl/styles.xml", """
                 <styleSheet><numFmts><numFmt numFmtId="164" formatCode="000000000"/>
-                <numFmt numFmtId="165" formatCode="[h]:mm"/></numFmts><cellXfs>
+                <numFmt numFmtId="165" formatCode="[h]:mm"/><numFmt numFmtId="166" formatCode="[[[d"/></numFmts><cellXfs>
                 <xf numFmtId="0"/><xf numFmtId="14"/><xf numFmtId="9"/><xf numFmtId="164"/>
-                <xf numFmtId="20"/><xf numFmtId="165"/></cellXfs></styleSheet>""");
+                <xf numFmtId="20"/><xf numFmtId="165"/><xf numFmtId="166"/></cellXfs></styleSheet>""");
         String merged = "<mergeCell ref='A2:A3'/><mergeCell ref='H2:H3'/>";
         parts.put("xl/s.xml", "<worksheet><sheetData>" + rows + "</sheetData>" + merged + "</worksheet>");
         try {

@@ -1,6 +1,7 @@
 package org.tallystick.examples.municipality.shops;
 
 import java.text.Normalizer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -23,6 +24,9 @@ public final class LookAlikes {
     /** A name of this length counts as alike where it stands within another. */
     private static final int TELLING_NAME = 10;
 
+    /** Three letters for each of 80 Korean syllables fit. One character can stand for 18 letters. */
+    private static final int MAX_DECOMPOSED = 256;
+
     private LookAlikes() {}
 
     /** A name without its disguises, for comparing it with many: its words, and these run together. */
@@ -39,7 +43,7 @@ public final class LookAlikes {
             int slips = shortest < SHORT_NAME ? 0 : 1 + shortest / LETTERS_PER_SLIP;
             return words.equals(other.words)
                     || (Math.abs(letters.length() - other.letters.length()) <= slips
-                            && distance(letters, other.letters) <= slips)
+                            && distance(letters, other.letters, slips) <= slips)
                     || (shortest >= TELLING_NAME
                             && (letters.contains(other.letters) || other.letters.contains(letters)));
         }
@@ -51,7 +55,7 @@ public final class LookAlikes {
 
     /** Whether a name has letters beyond the usual Latin ones, which may resemble those in ways that this class does not know. */
     static boolean hasUnusualLetters(String name) {
-        return withoutAccents(name).codePoints().anyMatch(point -> Character.isLetter(point) && point > 'ſ');
+        return decomposed(name).codePoints().anyMatch(point -> Character.isLetter(point) && point > 'ſ');
     }
 
     private static List<String> wordsOf(String name) {
@@ -67,21 +71,28 @@ public final class LookAlikes {
                 .toList();
     }
 
-    private static String withoutAccents(String name) {
+    /** A name in plain letters without accents. It ends after 256 of them, which bounds the work of a comparison. */
+    public static String withoutAccents(String name) {
+        String plain = decomposed(name);
+        return plain.substring(0, Math.min(plain.length(), MAX_DECOMPOSED));
+    }
+
+    private static String decomposed(String name) {
         return Normalizer.normalize(name, Normalizer.Form.NFKD).replaceAll("[\\p{M}\\p{Cf}]", "");
     }
 
-    /** Levenshtein's: the letters to add, drop or replace. */
-    private static int distance(String one, String other) {
+    /** Levenshtein's: the letters to add, drop or replace. Any result above {@code max} only says that there are more. */
+    private static int distance(String one, String other, int max) {
         int[] row = IntStream.rangeClosed(0, other.length()).toArray();
+        int[] next = new int[row.length];
         for (int i = 0; i < one.length(); i++) {
-            int[] next = new int[row.length];
+            Arrays.fill(next, max + 1); // for letters that stand too far apart to be compared
             next[0] = i + 1;
-            for (int j = 0; j < other.length(); j++) {
+            for (int j = Math.max(0, i - max); j < Math.min(other.length(), i + max + 1); j++) {
                 int replaced = row[j] + (one.charAt(i) == other.charAt(j) ? 0 : 1);
                 next[j + 1] = Math.min(replaced, Math.min(row[j + 1], next[j]) + 1);
             }
-            row = next;
+            System.arraycopy(next, 0, row, 0, row.length);
         }
         return row[other.length()];
     }

@@ -26,6 +26,9 @@ final class HoursFiles {
     /** Suppliers upload too, and a file takes many times its size in memory while it is read. */
     private static final int MAX_BYTES = 4 << 20;
 
+    /** Longer than any name, rate, day or quantity. The rest of a value is not read. */
+    static final int MAX_VALUE_LENGTH = 128;
+
     private static final String WORKER = "worker";
     private static final String NUMBER = "number";
     private static final String RATE = "rate";
@@ -88,16 +91,16 @@ final class HoursFiles {
         Map<String, Set<String>> numbers = new HashMap<>();
         for (Line line : mapped.lines()) {
             Set<String> ofName =
-                    numbers.computeIfAbsent(WorkerNames.key(columns.value(line, WORKER)), key -> new HashSet<>());
-            Optional.of(columns.value(line, NUMBER))
+                    numbers.computeIfAbsent(WorkerNames.key(valueOf(columns, line, WORKER)), key -> new HashSet<>());
+            Optional.of(valueOf(columns, line, NUMBER))
                     .filter(number -> !number.isEmpty())
                     .ifPresent(ofName::add);
         }
         FileRows read = new FileRows(new ArrayList<>(), new ArrayList<>());
         for (Line line : mapped.lines()) {
-            String name = columns.value(line, WORKER);
+            String name = valueOf(columns, line, WORKER);
             if (!name.isEmpty() && numbers.get(WorkerNames.key(name)).size() > 1) {
-                name += " (" + columns.value(line, NUMBER) + ")";
+                name += " (" + valueOf(columns, line, NUMBER) + ")";
             }
             if (line.hidden()) {
                 read.hidden().add(WorkFinding.HIDDEN_ROW.at(line.number(), "", ""));
@@ -106,11 +109,17 @@ final class HoursFiles {
                         .add(new TypedLine(
                                 line.number(),
                                 name,
-                                columns.value(line, RATE),
-                                columns.value(line, DAY),
-                                columns.value(line, QUANTITY)));
+                                valueOf(columns, line, RATE),
+                                valueOf(columns, line, DAY),
+                                valueOf(columns, line, QUANTITY)));
             }
         }
         return read;
+    }
+
+    /** A mapping can join a long cell to itself, and each comparison would then work through all of it. */
+    private static String valueOf(ColumnMapping columns, Line line, String field) {
+        String value = columns.value(line, field);
+        return value.substring(0, Math.min(value.length(), MAX_VALUE_LENGTH));
     }
 }

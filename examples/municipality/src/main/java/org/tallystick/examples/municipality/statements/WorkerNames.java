@@ -1,12 +1,12 @@
 package org.tallystick.examples.municipality.statements;
 
-import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.tallystick.examples.municipality.shops.LookAlikes;
 import org.tallystick.examples.municipality.shops.LookAlikes.PlainName;
 
 /** Says when two names are those of one worker, and when they may be. */
@@ -27,22 +27,30 @@ final class WorkerNames {
         return String.join(" ", words(name));
     }
 
-    /** Whether two names with different keys may be one person's: by initials, a missing prefix, a slip or a look-alike letter. */
-    static boolean mayBeOne(String first, String second) {
-        if (key(first).equals(key(second))) {
-            return false;
+    /** A name in the forms in which it is compared. They are made once, since each name of a period meets all others. */
+    record ComparedName(String key, List<String> tellingWords, PlainName asTyped, PlainName ofKey) {
+        static ComparedName of(String name) {
+            String key = WorkerNames.key(name);
+            return new ComparedName(key, WorkerNames.tellingWords(name), PlainName.of(name), PlainName.of(key));
         }
-        return abbreviates(first, second)
-                || abbreviates(second, first)
-                || PlainName.of(first).resembles(PlainName.of(second))
-                || PlainName.of(key(first)).resembles(PlainName.of(key(second)));
+
+        /** Whether two names with different keys may be one person's: by initials, a missing prefix, a slip or a look-alike letter. */
+        boolean mayBeOneWith(ComparedName other) {
+            if (key.equals(other.key)) {
+                return false;
+            }
+            return abbreviates(tellingWords, other.tellingWords)
+                    || abbreviates(other.tellingWords, tellingWords)
+                    || asTyped.resembles(other.asTyped)
+                    || ofKey.resembles(other.ofKey);
+        }
     }
 
     /** Whether each word of one name is a word of the other or its initial, and one of them is whole. */
-    private static boolean abbreviates(String shorter, String longer) {
-        List<String> unused = new ArrayList<>(tellingWords(longer));
+    private static boolean abbreviates(List<String> shorter, List<String> longer) {
+        List<String> unused = new ArrayList<>(longer);
         boolean hasWholeWord = false;
-        for (String word : tellingWords(shorter)) {
+        for (String word : shorter) {
             String match = unused.stream()
                     .filter(other -> word.length() == 1 ? other.startsWith(word) : other.equals(word))
                     .findFirst()
@@ -64,9 +72,7 @@ final class WorkerNames {
     }
 
     private static List<String> words(String name) {
-        String plain = Normalizer.normalize(name, Normalizer.Form.NFKD)
-                .replaceAll("[\\p{M}\\p{Cf}]", "")
-                .toLowerCase(Locale.ROOT);
+        String plain = LookAlikes.withoutAccents(name).toLowerCase(Locale.ROOT);
         return BETWEEN_WORDS
                 .splitAsStream(plain)
                 .filter(word -> !word.isEmpty())

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.tallystick.examples.municipality.agreements.Wording;
 import org.tallystick.examples.municipality.statements.WorkViews.WorkRemark;
+import org.tallystick.examples.municipality.statements.WorkerNames.ComparedName;
 
 /** What is possible and still deserves a look. The preparer and the approvers of both sides get the same warnings. */
 final class WorkerWarnings {
@@ -21,7 +22,11 @@ final class WorkerWarnings {
     private WorkerWarnings() {}
 
     /** A worker's lines, with the terms and the period of their statement. */
-    record PlacedSheet(Timesheet sheet, WorkBasis basis, YearMonth period) {
+    record PlacedSheet(Timesheet sheet, WorkBasis basis, YearMonth period, ComparedName name) {
+        PlacedSheet(Timesheet sheet, WorkBasis basis, YearMonth period) {
+            this(sheet, basis, period, ComparedName.of(sheet.worker()));
+        }
+
         boolean isBeside(PlacedSheet other) {
             return basis.agreement().equals(other.basis.agreement()) && period.equals(other.period);
         }
@@ -36,8 +41,7 @@ final class WorkerWarnings {
         String worker = placed.sheet().worker();
         List<WorkRemark> warnings = new ArrayList<>();
         others.stream()
-                .filter(other -> other.isBeside(placed)
-                        && WorkerNames.mayBeOne(worker, other.sheet().worker()))
+                .filter(other -> other.isBeside(placed) && placed.name().mayBeOneWith(other.name()))
                 .limit(3)
                 .forEach(other -> warnings.add(
                         WorkFinding.SIMILAR_NAME.about(worker, other.sheet().worker())));
@@ -62,14 +66,13 @@ final class WorkerWarnings {
 
     /** A total counts only beside those of the same period, and then the bound is that of long weeks. */
     private static boolean isBusyElsewhere(PlacedSheet placed, List<PlacedSheet> others) {
-        String key = WorkerNames.key(placed.sheet().worker());
+        String key = placed.name().key();
         LocalDate end = placed.basis().terms().cycle().endOf(placed.period());
         WorkedTime own = placed.time();
         WorkedTime all = own;
         long hoursOfPeriod = own.hours();
         for (PlacedSheet other : others) {
-            if (!other.isBeside(placed)
-                    && WorkerNames.key(other.sheet().worker()).equals(key)) {
+            if (!other.isBeside(placed) && other.name().key().equals(key)) {
                 all = all.plus(other.time());
                 boolean isWithin = !other.period().isBefore(placed.period())
                         && !other.basis().terms().cycle().endOf(other.period()).isAfter(end);

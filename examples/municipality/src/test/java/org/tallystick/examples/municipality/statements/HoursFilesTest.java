@@ -40,6 +40,16 @@ class HoursFilesTest {
     }
 
     @Test
+    void onlyTheBeginningOfALongCellIsRead() throws IOException {
+        String cell = "x".repeat(1_000);
+        String read = "x".repeat(HoursFiles.MAX_VALUE_LENGTH);
+
+        assertThat(HoursFiles.read(file("Naam;Functie;Datum;Uren\n" + (cell + ";").repeat(3) + cell))
+                        .rows())
+                .containsExactly(new TypedLine(2, read, read, read, read));
+    }
+
+    @Test
     void aSuppliersFileHasFarFewerCellsThanAListOfStaff() {
         assertThatThrownBy(() -> HoursFiles.read(file("a;".repeat(600_000)))).hasMessage("ListTOO_LARGE");
     }

@@ -2,9 +2,12 @@ package org.tallystick.examples.municipality.statements;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.examples.municipality.statements.WorkerNames.ComparedName;
 
 class WorkerNamesTest {
     @ParameterizedTest
@@ -27,7 +30,16 @@ class WorkerNamesTest {
         "Anna, Emma, false"
     })
     void noticesNamesThatMayBeOnePersons(String first, String second, boolean mayBeOne) {
-        assertThat(WorkerNames.mayBeOne(first, second)).isEqualTo(mayBeOne);
-        assertThat(WorkerNames.mayBeOne(second, first)).isEqualTo(mayBeOne);
+        assertThat(ComparedName.of(first).mayBeOneWith(ComparedName.of(second))).isEqualTo(mayBeOne);
+        assertThat(ComparedName.of(second).mayBeOneWith(ComparedName.of(first))).isEqualTo(mayBeOne);
+    }
+
+    /** Comparing two names takes time in the square of their letters, and this character stands for 18. */
+    @Test
+    void noCharacterMakesANameLongerToCompare() {
+        ComparedName name = ComparedName.of("\ufdfa".repeat(WorkerNames.MAX_LENGTH));
+
+        assertThat(List.of(name.key(), name.asTyped().letters(), name.ofKey().letters()))
+                .allMatch(letters -> letters.length() <= 256);
     }
 }

@@ -50,6 +50,9 @@ final class WorkbookReader {
     /** How a workbook writes a control character, such as the return in an address of two lines. */
     private static final Pattern ESCAPE = Pattern.compile("_x(\\p{XDigit}{4})_");
 
+    /** Texts, conditions and escapes in a format. One that is not closed reaches to the end, or each would be a new search. */
+    private static final Pattern NO_SYMBOL = Pattern.compile("\"[^\"]*+\"?|\\[[^]]*+]?|[\\\\_*].");
+
     private WorkbookReader() {}
 
     static void read(Map<String, byte[]> parts, ListReader target) throws UnreadableFileException {
@@ -144,8 +147,8 @@ final class WorkbookReader {
             return NO_VALUE;
         }
         BigDecimal number = stored.round(EXCEL_PRECISION).stripTrailingZeros();
-        String symbols = format.replaceAll("\"[^\"]*\"|\\[[^]]*]|[\\\\_*].", "");
-        if ((formatId >= 14 && formatId <= 17) || formatId == 22 || symbols.matches("(?i).*[dy].*")) {
+        String symbols = NO_SYMBOL.matcher(format).replaceAll("");
+        if ((formatId >= 14 && formatId <= 17) || formatId == 22 || symbols.matches("(?is).*[dy].*")) {
             return date(number, from1904);
         }
         if (isTime(formatId, format, symbols) && number.signum() >= 0 && number.compareTo(MAX_TIME_DAYS) < 0) {
@@ -163,8 +166,8 @@ final class WorkbookReader {
     private static boolean isTime(int formatId, String format, String symbols) {
         return (formatId >= 18 && formatId <= 21)
                 || (formatId >= 45 && formatId <= 47)
-                || symbols.matches("(?i).*(h|:m|m:).*")
-                || format.matches("(?i).*\\[(h+|m+|s+)].*");
+                || symbols.matches("(?is).*(h|:m|m:).*")
+                || format.matches("(?is).*\\[(h+|m+|s+)].*");
     }
 
     /** A workbook stores 7:30 as 0.3125 days, which nobody means as a number. */
