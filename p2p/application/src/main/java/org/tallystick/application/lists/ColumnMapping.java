@@ -2,6 +2,7 @@ package org.tallystick.application.lists;
 
 import com.anyascii.AnyAscii;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -28,7 +29,7 @@ public record ColumnMapping(int headingLine, Map<String, List<Source>> sources) 
         Map<String, List<Source>> copy = new HashMap<>();
         sources.forEach((key, columns) -> copy.put(key, List.copyOf(columns)));
         copy.values().removeIf(List::isEmpty);
-        sources = Map.copyOf(copy);
+        sources = Collections.unmodifiableMap(copy); // Map.copyOf is quadratic for keys with one hash code
     }
 
     /** A column, counted from 0, and the text that joins it to the columns before it. */

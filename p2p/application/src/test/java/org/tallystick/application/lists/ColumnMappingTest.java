@@ -4,8 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.tallystick.application.internal.files.SampleFiles.input;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.application.UnreadableFileException;
@@ -20,6 +23,20 @@ class ColumnMappingTest {
             ListField.iban(),
             ListField.bsn().optional(),
             ListField.born());
+
+    /** A caller chooses the keys, and other large requests wait while its own is read. */
+    @Test
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void keysWithOneHashCodeTakeNoLongerThanOthers() {
+        int count = 1 << 17;
+        List<ColumnMapping.Source> first = List.of(new ColumnMapping.Source(0, ""));
+        Map<String, List<ColumnMapping.Source>> sources = new HashMap<>();
+        for (int key = count; key < 2 * count; key++) {
+            sources.put(Integer.toBinaryString(key).replace("0", "Aa").replace("1", "BB"), first);
+        }
+
+        assertThat(new ColumnMapping(1, sources).sources().size()).isEqualTo(count);
+    }
 
     @Test
     void findsHeadingsBelowTitlesAndJoinsColumns() throws Exception {
