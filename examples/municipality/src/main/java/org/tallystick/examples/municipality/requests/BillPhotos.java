@@ -19,8 +19,12 @@ final class BillPhotos {
     static final int MAX_BYTES = 2 << 20;
 
     private static final int MIN_SIDE = 64;
-    private static final int MAX_SIDE = 4_096;
+    private static final int MAX_SIDE = 2_048;
     private static final int MAX_SCANS = 32;
+
+    /** The decoder goes through all pixels for each scan. This fits the pages' largest photo with the usual ten of a progressive one. */
+    private static final long MAX_SCANNED_PIXELS = 10L * 1_600 * 1_600;
+
     private static final int SUBSAMPLING = 8;
     private static final byte MARKER = (byte) 0xff;
     private static final byte START_OF_SCAN = (byte) 0xda;
@@ -38,7 +42,8 @@ final class BillPhotos {
 
     /** Whether the bytes are a whole JPEG within the bounds. Sizes and scans are bounded first, since they set the work. */
     static boolean isJpeg(byte[] bytes) {
-        if (bytes.length > MAX_BYTES || scansIn(bytes) > MAX_SCANS) {
+        long scans = scansIn(bytes);
+        if (bytes.length > MAX_BYTES || scans > MAX_SCANS) {
             return false;
         }
         ImageReader reader = ImageIO.getImageReadersByFormatName("jpeg").next();
@@ -46,8 +51,11 @@ final class BillPhotos {
         reader.addIIOReadWarningListener((source, warning) -> isDamaged.set(true));
         try (ImageInputStream in = new MemoryCacheImageInputStream(new ByteArrayInputStream(bytes))) {
             reader.setInput(in, true, true);
-            if (Math.min(reader.getWidth(0), reader.getHeight(0)) < MIN_SIDE
-                    || Math.max(reader.getWidth(0), reader.getHeight(0)) > MAX_SIDE) {
+            int width = reader.getWidth(0);
+            int height = reader.getHeight(0);
+            if (Math.min(width, height) < MIN_SIDE
+                    || Math.max(width, height) > MAX_SIDE
+                    || scans * width * height > MAX_SCANNED_PIXELS) {
                 return false;
             }
             ImageReadParam small = reader.getDefaultReadParam();

@@ -27,7 +27,7 @@ public final class RequestOperations {
     /**
      * Asks back school costs, and sets the amount aside. The same request again changes nothing.
      *
-     * @param photo a JPEG of at most 2 MiB; empty where the scheme asks for no bill
+     * @param photo a JPEG of at most 2 MiB and 2,048 pixels a side, or 1,600 if it is progressive; empty where the scheme asks for no bill
      * @param claim a {@code Claim} of {@link ClaimTerms#request}, signed by the phone's key for the right
      */
     public record ClaimCosts(ClaimTerms terms, Blob photo, Signed<Instruction> claim)

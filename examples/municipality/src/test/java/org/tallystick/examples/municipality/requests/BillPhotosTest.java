@@ -3,8 +3,17 @@ package org.tallystick.examples.municipality.requests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.stream.IntStream;
+import javax.imageio.IIOImage;
+import javax.imageio.ImageIO;
+import javax.imageio.ImageWriteParam;
+import javax.imageio.ImageWriter;
+import javax.imageio.stream.ImageOutputStream;
+import javax.imageio.stream.MemoryCacheImageOutputStream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.examples.municipality.demo.Caseworker;
 
@@ -22,6 +31,29 @@ class BillPhotosTest {
     @Test
     void aWholeJpegIsAnImage() {
         assertThat(BillPhotos.isJpeg(photo)).isTrue();
+    }
+
+    /** The pages shrink a photo to 1,600 pixels a side. A progressive one has ten scans. */
+    @Test
+    void thePixelsOfAllScansTogetherAreBounded() throws IOException {
+        assertThat(BillPhotos.isJpeg(progressive(1_600, 1_600))).isTrue();
+        assertThat(BillPhotos.isJpeg(progressive(2_000, 1_600))).isFalse();
+        assertThat(BillPhotos.isJpeg(progressive(2_049, 64))).isFalse();
+    }
+
+    private static byte[] progressive(int width, int height) throws IOException {
+        ImageWriter writer = ImageIO.getImageWritersByFormatName("jpeg").next();
+        ImageWriteParam inScans = writer.getDefaultWriteParam();
+        inScans.setProgressiveMode(ImageWriteParam.MODE_DEFAULT);
+        BufferedImage black = new BufferedImage(width, height, BufferedImage.TYPE_3BYTE_BGR);
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ImageOutputStream out = new MemoryCacheImageOutputStream(bytes)) {
+            writer.setOutput(out);
+            writer.write(null, new IIOImage(black, null, null), inScans);
+        } finally {
+            writer.dispose();
+        }
+        return bytes.toByteArray();
     }
 
     @Test
