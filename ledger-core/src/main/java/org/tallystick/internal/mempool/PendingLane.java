@@ -8,7 +8,8 @@ import org.tallystick.model.AccountId;
 
 /** The transactions held of one lane of an account, by sequence number. Marks those that are ready. Guarded by the mempool. */
 final class PendingLane {
-    record Key(AccountId account, int lane) {
+    /** Ordered, so that hash maps stay fast when a sender chooses lanes that give its keys one hash code. */
+    record Key(AccountId account, int lane) implements Comparable<Key> {
         // Written out: the compiler's version runs through method handles, which are slow until the JVM is warm.
         @Override
         public boolean equals(Object other) {
@@ -18,6 +19,12 @@ final class PendingLane {
         @Override
         public int hashCode() {
             return 31 * account.hashCode() + lane;
+        }
+
+        @Override
+        public int compareTo(Key other) {
+            int order = account.compareTo(other.account);
+            return order == 0 ? Integer.compare(lane, other.lane) : order;
         }
 
         static Key of(EncodedTransaction transaction) {
