@@ -45,6 +45,7 @@ public final class RegistryContract extends RecordContract {
     public static final int VERSION = 1;
 
     private static final int MAX_COMING = 16;
+    private static final String RELEASE = "release";
     private static final String CANCELLATION = "cancellation";
 
     /** How often a validator can take back its announcement of one version in a closed or hybrid network. */
@@ -370,6 +371,7 @@ public final class RegistryContract extends RecordContract {
             takeCode(release, (SystemContext) context);
         }
         versions.set(context, all.with(release));
+        context.noteAct(RELEASE, Bytes.utf8(release.name()));
         context.emit(new Released(release));
     }
 
@@ -403,6 +405,7 @@ public final class RegistryContract extends RecordContract {
         requireGovernors(context);
         Versions all = RegistryState.versions(context);
         Release release = all.next(call.name()).orElseThrow(() -> new ContractRevert(new UnknownRelease(call.name())));
+        context.requireNotOvertaken(RELEASE, Bytes.utf8(call.name())); // its proposers meant an earlier one
         versions.set(context, all.without(release));
         progress.remove(context, new Name(call.name()));
         release.code().ifPresent(hash -> code.stateKeys(context, hash).forEach(context::delete));

@@ -248,6 +248,19 @@ class LateVotesTest extends GovernedBench {
         assertRuns(mended);
     }
 
+    /** Two governors have each proposed to cancel a flawed release, and one of the proposals has passed. */
+    @Test
+    void anOldCancellationTakesBackNoLaterRelease() throws ContractRevert {
+        Release flawed = Release.protocol(2, 1_000);
+        decide(flawed);
+        Approve late = propose(new CancelRelease(flawed.name()));
+        decide(new CancelRelease(flawed.name()));
+        decide(Release.protocol(3, 1_000));
+
+        assertOvertaken(late, "registry");
+        assertRuns(propose(new CancelRelease(flawed.name())));
+    }
+
     @Test
     void anOldRegistrationBringsBackNoRetiredValidatorsOfAnotherLedger() throws ContractRevert {
         ForeignLedger delft = ForeignLedger.of(bench, clerk, "delft");

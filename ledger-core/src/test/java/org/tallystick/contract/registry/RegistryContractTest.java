@@ -141,8 +141,8 @@ class RegistryContractTest extends GovernedBench {
         decide(new CancelRelease(NOTES.name()));
 
         assertThat(bench.events()).contains(new Cancelled(NOTES));
-        int noteOfTheCancellation = 1;
-        assertThat(bench.state()).containsAllEntriesOf(before).hasSize(before.size() + noteOfTheCancellation);
+        int notesOfReleaseAndCancellation = 2;
+        assertThat(bench.state()).containsAllEntriesOf(before).hasSize(before.size() + notesOfReleaseAndCancellation);
     }
 
     @Test
