@@ -50,7 +50,7 @@ public record Rejection(Reason reason, String message) {
         POOL_FULL,
         /** Too many transactions of this sender are pending; retry later. */
         SENDER_LIMIT,
-        /** The node is overloaded; retry later. */
+        /** The node is overloaded, or the sender has reached a quota's limit of a minute; retry later. */
         BUSY,
         /** The node accepts no transactions in its current state; see {@link Ledger#health()}. */
         NOT_RUNNING,

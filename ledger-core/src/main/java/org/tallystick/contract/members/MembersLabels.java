@@ -8,7 +8,7 @@ final class MembersLabels {
             OrganisationChanged = The organisation {name} was {admitted}.
             AccountQuotaSet = {organisation} changed the limit of the account {account} (if none: of each).
             QuotaSet = The governors changed the quota of {payer.organisation} (if none: the default).
-            Quota = {bytesPerDay} bytes a day and {stateBytes} bytes of state
+            Quota = {bytesPerDay} bytes a day and {stateBytes} bytes of state (limit a minute: {bytesPerMinute})
             admitted.true = admitted
             admitted.false = removed
 
@@ -36,7 +36,7 @@ final class MembersLabels {
             OrganisationChanged = De organisatie {name} is {admitted}.
             AccountQuotaSet = {organisation} wijzigde de limiet van het account {account} (indien geen: van elk).
             QuotaSet = De bestuurders wijzigden het quotum van {payer.organisation} (indien geen: de standaard).
-            Quota = {bytesPerDay} bytes per dag en {stateBytes} bytes opslag
+            Quota = {bytesPerDay} bytes per dag en {stateBytes} bytes opslag (limiet per minuut: {bytesPerMinute})
             admitted.true = toegelaten
             admitted.false = verwijderd
 
@@ -62,6 +62,7 @@ final class MembersLabels {
             allQuotas = alle quota
             asOf = stand van
             bytesPerDay = bytes per dag
+            bytesPerMinute = bytes per minuut
             bytesUsed = gebruikte bytes
             choices = keuzes
             chooseOrganisation = organisatie kiezen
@@ -71,6 +72,7 @@ final class MembersLabels {
             key = sleutel
             left = over
             member = lid
+            minuteBytesUsed = gebruikte bytes van de minuut
             name = naam
             names = namen
             needed = nodig

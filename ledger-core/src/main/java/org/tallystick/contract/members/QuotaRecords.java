@@ -34,9 +34,11 @@ public abstract sealed class QuotaRecords extends RecordContract permits Members
      * @param bytesPerDay from 0 to {@link #MAX}. All may be used at once; they come back evenly in 24 hours of block time
      * @param stateBytes from 0 to {@link #MAX}: by how much its calls may grow the state in total. An entry counts 100 bytes
      *     plus key and value; what its calls remove is subtracted
+     * @param bytesPerMinute from 1 to {@link #MAX}; empty for no such limit. The same charges count against it, and come back
+     *     evenly in a minute. It bounds a burst, and so how far the payer can put a node's projection behind
      */
-    public record Quota(long bytesPerDay, long stateBytes) {
-        /** The highest value of either part, 1 PiB. */
+    public record Quota(long bytesPerDay, long stateBytes, Optional<Long> bytesPerMinute) {
+        /** The highest value of each part, 1 PiB. */
         public static final long MAX = 1L << 50;
 
         /** The quota of each organisation until the governors decide otherwise: 4 GiB a day, and 4 GiB of state. */
@@ -48,6 +50,15 @@ public abstract sealed class QuotaRecords extends RecordContract permits Members
                 throw new IllegalArgumentException(
                         "a quota has 0 to " + MAX + " bytes, not " + bytesPerDay + " and " + stateBytes);
             }
+            long perMinute = bytesPerMinute.orElse(MAX);
+            if (perMinute < 1 || perMinute > MAX) {
+                throw new IllegalArgumentException("a quota has 1 to " + MAX + " bytes a minute, not " + perMinute);
+            }
+        }
+
+        /** A quota of which a whole day's bytes may be used at once. */
+        public Quota(long bytesPerDay, long stateBytes) {
+            this(bytesPerDay, stateBytes, Optional.empty());
         }
     }
 
@@ -58,11 +69,13 @@ public abstract sealed class QuotaRecords extends RecordContract permits Members
      * @param quota in force
      * @param bytesUsed charged and not refilled yet; the last transaction may have taken it above the quota
      * @param stateUsed by how many bytes the payer's calls have grown the state
-     * @param asOf the block time for which {@code bytesUsed} holds
+     * @param minuteBytesUsed as {@code bytesUsed}, for {@link Quota#bytesPerMinute}; 0 without that limit
+     * @param asOf the block time for which the used bytes hold
      */
-    public record QuotaUse(Payer payer, Quota quota, long bytesUsed, long stateUsed, Instant asOf) {
+    public record QuotaUse(
+            Payer payer, Quota quota, long bytesUsed, long stateUsed, long minuteBytesUsed, Instant asOf) {
         private static final long DAY_MS = Duration.ofDays(1).toMillis();
-        private static final long MAX_REFILL_MS = 1_000 * DAY_MS; // keeps the products below within a long
+        private static final long MINUTE_MS = Duration.ofMinutes(1).toMillis();
 
         /** The name of the payer's organisation. */
         public String organisation() {
@@ -72,6 +85,13 @@ public abstract sealed class QuotaRecords extends RecordContract permits Members
         /** The bytes that may still be charged; negative after an overdraft. */
         public long bytesLeft() {
             return quota.bytesPerDay() - bytesUsed;
+        }
+
+        /** The same for the limit of a minute; {@link Quota#MAX} without one. */
+        public long minuteBytesLeft() {
+            return quota.bytesPerMinute().isEmpty()
+                    ? Quota.MAX
+                    : quota.bytesPerMinute().get() - minuteBytesUsed;
         }
 
         /** The bytes by which the state may still grow; negative after the quota was lowered below its use. */
@@ -84,21 +104,28 @@ public abstract sealed class QuotaRecords extends RecordContract permits Members
             if (!time.isAfter(asOf)) {
                 return this;
             }
-            long elapsed = Math.min(time.toEpochMilli() - asOf.toEpochMilli(), MAX_REFILL_MS);
-            long perDay = quota.bytesPerDay();
-            // This is perDay * elapsed / DAY_MS, in two parts so that it cannot overflow.
-            long refill = perDay / DAY_MS * elapsed + perDay % DAY_MS * elapsed / DAY_MS;
-            return new QuotaUse(payer, quota, Math.max(0, bytesUsed - refill), stateUsed, time);
+            long elapsedMs = time.toEpochMilli() - asOf.toEpochMilli();
+            long ofDay = afterRefill(bytesUsed, quota.bytesPerDay(), DAY_MS, elapsedMs);
+            long ofMinute = afterRefill(minuteBytesUsed, quota.bytesPerMinute().orElse(0L), MINUTE_MS, elapsedMs);
+            return new QuotaUse(payer, quota, ofDay, stateUsed, ofMinute, time);
+        }
+
+        /** Subtracts {@code perPeriod * elapsedMs / periodMs}, down to zero, in parts that cannot overflow. */
+        private static long afterRefill(long used, long perPeriod, long periodMs, long elapsedMs) {
+            long periods = elapsedMs / periodMs;
+            if (perPeriod > 0 && periods > used / perPeriod) {
+                return 0;
+            }
+            long restMs = elapsedMs % periodMs;
+            long refill =
+                    perPeriod * periods + perPeriod / periodMs * restMs + perPeriod % periodMs * restMs / periodMs;
+            return Math.max(0, used - refill);
         }
     }
 
     /** Sets the quota of organisations that have none of their own; only in a proposal. */
-    @Label(
-            in = "en",
-            value = "Give each organisation {quota.bytesPerDay} bytes a day and {quota.stateBytes} bytes of state.")
-    @Label(
-            in = "nl",
-            value = "Geef elke organisatie {quota.bytesPerDay} bytes per dag en {quota.stateBytes} bytes opslag.")
+    @Label(in = "en", value = "Give each organisation {quota}.")
+    @Label(in = "nl", value = "Geef elke organisatie {quota}.")
     public record SetDefaultQuota(Quota quota) implements Call<Void> {}
 
     /** Gives an organisation a quota of its own, or with an empty one the default again; only in a proposal. */
@@ -160,7 +187,7 @@ public abstract sealed class QuotaRecords extends RecordContract permits Members
     }
 
     /** What a payer had used after its last transaction; see {@link QuotaUse}. */
-    record Usage(long bytesUsed, long stateUsed, Instant asOf) {
-        static final Usage NONE = new Usage(0, 0, Instant.EPOCH);
+    record Usage(long bytesUsed, long stateUsed, long minuteBytesUsed, Instant asOf) {
+        static final Usage NONE = new Usage(0, 0, 0, Instant.EPOCH);
     }
 }

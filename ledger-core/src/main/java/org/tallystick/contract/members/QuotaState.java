@@ -52,7 +52,8 @@ public final class QuotaState {
      * @param growth of the state in bytes; negative when it shrinks
      */
     public static Map.Entry<Bytes, Bytes> charge(QuotaUse use, long bytes, long growth) {
-        Usage charged = new Usage(use.bytesUsed() + bytes, Math.max(0, use.stateUsed() + growth), use.asOf());
+        long ofMinute = use.quota().bytesPerMinute().isPresent() ? use.minuteBytesUsed() + bytes : 0;
+        Usage charged = new Usage(use.bytesUsed() + bytes, Math.max(0, use.stateUsed() + growth), ofMinute, use.asOf());
         return Map.entry(TABLES.usage.stateKey(use.payer()), TABLES.usage.encode(charged));
     }
 
@@ -71,6 +72,7 @@ public final class QuotaState {
 
     private static QuotaUse use(StateReader state, Payer payer, Quota quota) {
         Usage usage = TABLES.usage.get(state, payer).orElse(Usage.NONE);
-        return new QuotaUse(payer, quota, usage.bytesUsed(), usage.stateUsed(), usage.asOf());
+        long ofMinute = quota.bytesPerMinute().isPresent() ? usage.minuteBytesUsed() : 0;
+        return new QuotaUse(payer, quota, usage.bytesUsed(), usage.stateUsed(), ofMinute, usage.asOf());
     }
 }

@@ -70,12 +70,22 @@ public record Bill(Payer payer, List<QuotaUse> quotas) {
                     + use.quota().bytesPerDay() + " bytes a day, and the transaction needs at least "
                     + (size + OVERHEAD) + "; wait for the refill" + remedy(use.payer()));
         }
+        if (use.minuteBytesLeft() < pending) { // whatever the size, so that no transaction is too large for ever
+            return Optional.of(tooFast(use));
+        }
         if (body.sequence() == 0 && use.stateLeft() < LANE_BYTES) {
             return Optional.of(owner(use.payer()) + " has used its quota of "
                     + use.quota().stateBytes() + " bytes of state, and cannot begin a lane; remove state in a lane"
                     + " that was used before" + remedy(use.payer()));
         }
         return Optional.empty();
+    }
+
+    /** Says that a payer has reached its limit of a minute, which it must have. */
+    public static String tooFast(QuotaUse use) {
+        return owner(use.payer()) + " sends faster than its quota of "
+                + use.quota().bytesPerMinute().orElseThrow() + " bytes a minute allows; slow down"
+                + remedy(use.payer());
     }
 
     private static String owner(Payer payer) {

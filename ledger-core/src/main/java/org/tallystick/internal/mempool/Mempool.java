@@ -94,22 +94,28 @@ public final class Mempool {
         this.gate = new MempoolGate(limits, rules, payers, shares, market, leftOut);
     }
 
+    /** Offers a transaction that has come from a peer or a discarded block. */
+    public Admission add(EncodedTransaction transaction, Supplier<? extends StateReads> head, long now, long since) {
+        return add(transaction, false, head, now, since);
+    }
+
     /**
      * Offers a transaction whose signatures are good.
      *
+     * @param isOwn whether it comes from this node's application or clients
      * @param head gives the state after the last final block; asked while the pool is locked, so that no block can become
      *     final unnoticed between the look at the state and the change of the pool
      * @param now the present, or the last block's time if that is later
      * @param since milliseconds on a clock that never jumps, for {@link #overdue} and {@link #heldSince}
      */
     public synchronized Admission add(
-            EncodedTransaction transaction, Supplier<? extends StateReads> head, long now, long since) {
+            EncodedTransaction transaction, boolean isOwn, Supplier<? extends StateReads> head, long now, long since) {
         StateReads state = head.get();
         if (byId.containsKey(transaction.id())) {
             return new Admission.Known();
         }
         Transaction body = transaction.transaction().body();
-        Verdict offer = judge(transaction, state, now, since);
+        Verdict offer = judge(transaction, isOwn, state, now, since);
         if (offer.rejection() != null) {
             return new Admission.Rejected(offer.rejection());
         }
@@ -148,14 +154,15 @@ public final class Mempool {
             EncodedTransaction transaction, Supplier<? extends StateReads> head, long now, long since) {
         return byId.containsKey(transaction.id())
                 ? Optional.empty()
-                : Optional.ofNullable(judge(transaction, head.get(), now, since).rejection());
+                : Optional.ofNullable(
+                        judge(transaction, false, head.get(), now, since).rejection());
     }
 
     /** Whether {@link #add} would take a transaction if its signatures are good; far cheaper than checking those. */
     synchronized boolean wouldAdd(
             EncodedTransaction transaction, Supplier<? extends StateReads> head, long now, long since) {
         return !byId.containsKey(transaction.id())
-                && judge(transaction, head.get(), now, since).rejection() == null;
+                && judge(transaction, false, head.get(), now, since).rejection() == null;
     }
 
     /** Counts a transaction that {@link #wouldAdd} passed and {@link #add} rejected: a whole batch can race for one place. */
@@ -171,10 +178,10 @@ public final class Mempool {
         }
     }
 
-    private Verdict judge(EncodedTransaction transaction, StateReads state, long now, long since) {
+    private Verdict judge(EncodedTransaction transaction, boolean isOwn, StateReads state, long now, long since) {
         organisations = payers.organisations(state);
         PendingLane lane = lanes.get(PendingLane.Key.of(transaction));
-        return gate.judge(transaction, lane, state, organisations, now, since);
+        return gate.judge(transaction, lane, isOwn, state, organisations, now, since);
     }
 
     /**

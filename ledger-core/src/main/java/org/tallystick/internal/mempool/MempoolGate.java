@@ -59,10 +59,14 @@ record MempoolGate(
         }
     }
 
-    /** @param known the transaction's lane; null if nothing of it is held */
+    /**
+     * @param known the transaction's lane; null if nothing of it is held
+     * @param isOwn whether it comes from this node's application or clients
+     */
     Verdict judge(
             EncodedTransaction transaction,
             PendingLane known,
+            boolean isOwn,
             StateReads state,
             int organisations,
             long now,
@@ -90,7 +94,7 @@ record MempoolGate(
         }
         Bill bill = payers.bill(body, transaction.size(), state, now);
         Optional<Rejection> noRoom =
-                shares.check(transaction, bill, body.sequence() > lane.readyEnd(), organisations, steady);
+                shares.check(transaction, bill, body.sequence() > lane.readyEnd(), isOwn, organisations, steady);
         if (payers.fees().isEmpty() && body.fee().isPresent()) {
             return Verdict.rejected(Reason.MALFORMED, FeeRules.needlessFee().message());
         } else if (payers.fees().isEmpty()) {

@@ -44,6 +44,9 @@ final class MempoolShares {
      */
     private static final long ACTIVE_MS = 100;
 
+    /** By how much the charge for a pending transaction is expected to exceed what is known before it runs. */
+    private static final int PENDING_WEIGHT = 4;
+
     /** A bound on transactions and their bytes. */
     private record Room(int count, long bytes) {
         Room dividedBy(int parts) {
@@ -139,11 +142,12 @@ final class MempoolShares {
      * Why a transaction finds no room; empty when it does.
      *
      * @param parked whether it would wait behind a gap
+     * @param isOwn whether it comes from this node's application or clients
      * @param organisations how many the ledger has
      * @param steady the present in milliseconds, on a clock that never jumps
      */
     Optional<Rejection> check(
-            EncodedTransaction transaction, Bill bill, boolean parked, int organisations, long steady) {
+            EncodedTransaction transaction, Bill bill, boolean parked, boolean isOwn, int organisations, long steady) {
         Transaction body = transaction.transaction().body();
         Payer payer = bill.payer();
         Share share = shares.containsKey(payer) ? shares.get(payer) : newShare(payer);
@@ -151,6 +155,9 @@ final class MempoolShares {
         Holdings ofSender = sender == null ? new Holdings(null) : sender.held;
         for (QuotaUse use : bill.quotas()) {
             long pending = payer.isReserved() ? 0 : cost(use.payer().equals(payer) ? share.held() : ofSender);
+            if (isTooFast(use, pending, isOwn)) {
+                return reject(Reason.BUSY, Bill.tooFast(use));
+            }
             Optional<String> shortfall = Bill.shortfall(use, body, transaction.size(), pending);
             if (shortfall.isPresent()) {
                 return reject(Reason.QUOTA_EXCEEDED, shortfall.get());
@@ -179,6 +186,15 @@ final class MempoolShares {
         return ofSender.count() < max
                 ? Optional.empty()
                 : reject(Reason.SENDER_LIMIT, "the node holds " + max + " transactions of this sender already");
+    }
+
+    /**
+     * Whether a payer's limit of a minute has no room. A submission must leave half of it, and pending transactions count several
+     * times, since their receipts and state are charged later. So peers and blocks take what this node has accepted.
+     */
+    private static boolean isTooFast(QuotaUse use, long pending, boolean isOwn) {
+        long perMinute = use.quota().bytesPerMinute().orElse(0L);
+        return use.minuteBytesLeft() < (isOwn ? perMinute / 2 + PENDING_WEIGHT * pending : pending);
     }
 
     /** Whether an account holds as many transactions of a payer as it may. */
@@ -370,7 +386,9 @@ final class MempoolShares {
     }
 
     private static boolean covers(QuotaUse use, Holdings held) {
-        return use.bytesLeft() >= held.bytes() + Bill.OVERHEAD && use.stateLeft() >= Bill.LANE_BYTES;
+        return use.bytesLeft() >= held.bytes() + Bill.OVERHEAD
+                && use.minuteBytesLeft() >= 0
+                && use.stateLeft() >= Bill.LANE_BYTES;
     }
 
     /** See {@link Mempool#candidates}. The order depends on that of the lanes alone. */

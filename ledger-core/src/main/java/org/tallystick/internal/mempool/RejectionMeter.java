@@ -61,8 +61,8 @@ public final class RejectionMeter {
         List<String> warnings = new ArrayList<>();
         if (!overloaded.isEmpty()) {
             warnings.add("This node rejects some calls" + whose(overloaded)
-                    + ", since too many are pending. Their senders must slow down, or send the calls that are missing"
-                    + " in their lanes.");
+                    + ", since too many are pending or they come faster than a quota allows. Their senders must slow"
+                    + " down, or send the calls that are missing in their lanes.");
         }
         if (!overQuota.isEmpty()) {
             warnings.add("This node rejects calls" + whose(overQuota)

@@ -231,7 +231,7 @@ public final class TransactionAdmission {
 
     private void admitOwn(
             EncodedTransaction transaction, Payer payer, Object source, CompletableFuture<SubmitResult> future) {
-        Admission admission = admit(transaction);
+        Admission admission = admit(transaction, true);
         if (admission instanceof Admission.Rejected rejected) {
             rejectOwn(transaction, payer, source, future, rejected.rejection());
         } else if (admission instanceof Admission.Added) {
@@ -391,7 +391,7 @@ public final class TransactionAdmission {
     }
 
     private void admitForeign(NodeId from, EncodedTransaction transaction) {
-        Admission admission = admit(transaction);
+        Admission admission = admit(transaction, false);
         if (admission instanceof Admission.Added) {
             spreader.passOn(from, transaction);
         } else if (admission instanceof Admission.Rejected rejected
@@ -401,8 +401,8 @@ public final class TransactionAdmission {
         }
     }
 
-    private Admission admit(EncodedTransaction transaction) {
-        Admission admission = mempool.add(transaction, chain::head, clock.now(), clock.steady());
+    private Admission admit(EncodedTransaction transaction, boolean isOwn) {
+        Admission admission = mempool.add(transaction, isOwn, chain::head, clock.now(), clock.steady());
         if (admission instanceof Admission.Added added) {
             if (!added.displaced().isEmpty()) {
                 added.displaced().forEach(submissions::drop);
@@ -431,7 +431,7 @@ public final class TransactionAdmission {
 
     /** Returns the transactions of a discarded block to the pool; their signatures are good. */
     public void takeBack(List<EncodedTransaction> transactions) {
-        transactions.forEach(this::admit);
+        transactions.forEach(transaction -> admit(transaction, false));
     }
 
     /**

@@ -44,7 +44,7 @@ class MempoolSharesTest {
                     .build();
             return EncodedTransaction.of(TransactionCodec.sign(body, List.of(key)));
         });
-        boolean hasRoom = shares.check(transaction, new Bill(payer, List.of()), parked, 400, 0)
+        boolean hasRoom = shares.check(transaction, new Bill(payer, List.of()), parked, false, 400, 0)
                 .isEmpty();
         if (hasRoom) {
             shares.add(transaction, payer, 0).setReady(!parked);

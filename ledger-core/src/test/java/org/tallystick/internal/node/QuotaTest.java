@@ -142,6 +142,47 @@ class QuotaTest {
     }
 
     @Test
+    void aCallBeyondHalfTheLimitOfAMinuteIsToldToSlowDown() {
+        network.decide(new SetQuota("assen", Optional.of(new Quota(PLENTY, PLENTY, Optional.of(1_000L)))));
+        assertThat(call(ASSEN, new Shelf.Put(1, bytes(10_000)))).isEqualTo("OK"); // larger than the whole limit
+
+        Rejection rejection = ((SubmitResult.Rejected) send(ASSEN + 1, new Shelf.Take(1))).rejection();
+
+        assertThat(rejection.isTransient()).isTrue();
+        assertThat(rejection.message()).contains("\"assen\"", "1000 bytes a minute", "slow down");
+        assertThat(network.ledger.health().describe()).contains("faster than a quota allows");
+        assertThat(call(ASSEN_OFFICER, stopBy("assen"))).isEqualTo("OK");
+        assertThat(call(BREDA, new Shelf.Take(1))).isNotEqualTo("BUSY");
+    }
+
+    @Test
+    void noBlockTakesCallsBeyondTheLimitOfAMinute() {
+        network.decide(new SetQuota("assen", Optional.of(new Quota(PLENTY, PLENTY, Optional.of(20_000L)))));
+        network.pause();
+        List<CompletableFuture<SubmitResult>> costly = IntStream.range(0, 3)
+                .mapToObj(clerk -> network.submit(ASSEN + clerk, 0, 0, new Shelf.Browse(6_000)))
+                .toList();
+        await().until(() -> network.ledger.operations().metrics().pending() == 4);
+        network.resume();
+
+        assertThat(costly.stream().map(CompletableFuture::join))
+                .filteredOn(SubmitResult.Final.class::isInstance)
+                .hasSize(1);
+    }
+
+    @Test
+    void withoutTheLimitOfAMinuteItsDebtIsGone() {
+        network.decide(new SetQuota("assen", Optional.of(new Quota(PLENTY, PLENTY, Optional.of(1L)))));
+        assertThat(call(ASSEN, new Shelf.Put(1, bytes(10)))).isEqualTo("OK");
+        assertThat(call(ASSEN, new Shelf.Take(1))).isEqualTo("BUSY");
+
+        network.decide(new SetQuota("assen", Optional.empty()));
+
+        assertThat(call(ASSEN, new Shelf.Take(1))).isEqualTo("OK");
+        assertThat(network.quotas(ASSEN).get(0).minuteBytesUsed()).isZero();
+    }
+
+    @Test
     void aRequestForRecoveryPaysForTheLargestFreeObjectionToIt() {
         network.decide(new SetQuota("assen", quota(100_000, PLENTY)));
         List<MockSigner> signers = IntStream.range(0, AccountRecord.MAX_KEYS)
@@ -178,11 +219,11 @@ class QuotaTest {
 
     @Test
     void theRefillIsEvenAndNeverExceedsOneDay() {
-        QuotaUse full = new QuotaUse(Payer.of("assen"), new Quota(2_400, 0), 2_400, 7, Instant.EPOCH);
+        QuotaUse full = new QuotaUse(Payer.of("assen"), new Quota(2_400, 0), 2_400, 7, 0, Instant.EPOCH);
         assertThat(full.refilledAt(Instant.EPOCH.plusSeconds(3_600)).bytesLeft())
                 .isEqualTo(100);
         assertThat(full.refilledAt(Instant.EPOCH.minusSeconds(3_600))).isEqualTo(full);
-        QuotaUse largest = new QuotaUse(full.payer(), new Quota(Quota.MAX, 0), Quota.MAX, 7, Instant.EPOCH);
+        QuotaUse largest = new QuotaUse(full.payer(), new Quota(Quota.MAX, 0), Quota.MAX, 7, 0, Instant.EPOCH);
         QuotaUse later = largest.refilledAt(Instant.ofEpochMilli(Long.MAX_VALUE));
         assertThat(later.bytesLeft()).isEqualTo(Quota.MAX);
         assertThat(later.stateUsed()).isEqualTo(7);

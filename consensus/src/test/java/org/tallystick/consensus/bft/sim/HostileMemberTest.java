@@ -156,6 +156,24 @@ class HostileMemberTest {
     }
 
     @Test
+    void aLimitOfAMinuteSlowsAFloodDownAndLeavesNoAcceptedCallOpen() {
+        long perMinute = 600_000;
+        decide(new SetQuota("v0", Optional.of(new Quota(1L << 30, 1L << 30, Optional.of(perMinute)))));
+        cluster.run(SECOND);
+
+        hostile.begin(300, 6 * SECOND); // at all four nodes, each of which decides alone
+        cluster.run(8 * SECOND);
+
+        assertThat(hostile.rejected()).containsOnlyKeys(Reason.BUSY);
+        assertThat(hostile.finals() + hostile.rejected().get(Reason.BUSY)).isEqualTo(hostile.wanted());
+        assertThat(metrics().quotas())
+                .filteredOn(use -> use.organisation().equals("v0"))
+                .singleElement()
+                .satisfies(use -> assertThat(use.bytesUsed()).isLessThan(perMinute))
+                .satisfies(use -> assertThat(use.minuteBytesUsed()).isBetween(perMinute / 3, perMinute));
+    }
+
+    @Test
     void aRareCallOfAnotherOrganisationDoesNotHoldBackABusyOne() {
         SimFlood busy = honest.get(0);
         hostile.begin(1, 3 * SECOND);

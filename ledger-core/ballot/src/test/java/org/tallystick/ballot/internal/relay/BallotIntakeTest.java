@@ -147,7 +147,7 @@ class BallotIntakeTest {
     }
 
     private QuotaUse use(String organisation, long bytes, long state) {
-        return new QuotaUse(Payer.of(organisation), new Quota(1_000, 1_000), bytes, state, now);
+        return new QuotaUse(Payer.of(organisation), new Quota(1_000, 1_000), bytes, state, 0, now);
     }
 
     @Test
