@@ -18,8 +18,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBuilder;
@@ -38,9 +36,9 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.token.TokenContract;
+import org.tallystick.internal.runtime.FaultLog;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
-import org.tallystick.model.SafeText;
 import org.tallystick.projection.ProjectionTracker.Status;
 import org.tallystick.projection.SqlPosition.Mark;
 import org.tallystick.schema.SchemaDecoder;
@@ -54,7 +52,6 @@ import org.tallystick.schema.SchemaDecoder;
  * {@code ledger-core/docs/start/sql.md} has the names and types of the columns.
  */
 public final class SqlProjection implements Projection {
-    private static final Logger LOG = LoggerFactory.getLogger(SqlProjection.class);
     private static final String DEFAULT_PREFIX = "ledger_";
     private static final int LIST_TIMEOUT_MS = 10_000;
     private static final long AHEAD_POLL_MS = 20;
@@ -67,6 +64,7 @@ public final class SqlProjection implements Projection {
     private volatile List<DerivedRows.Reference> derived; // fixed from the start on
     private final List<Callable<?>> creations = new CopyOnWriteArrayList<>(); // of tables with derived rows
     private final SharedTurns turns; // shared by the tenants that are made from one projection
+    private final FaultLog faults = FaultLog.of(SqlProjection.class);
     private volatile Ledger ledger;
     private volatile Follower follower;
 
@@ -396,7 +394,7 @@ public final class SqlProjection implements Projection {
             }
             return new SqlSelect(sql, table, selection).read(height, block);
         } catch (SQLException e) {
-            LOG.info("a list cannot be read: {}", SafeText.line(e.toString()));
+            faults.add("a list cannot be read (SQL state " + e.getSQLState() + ")", e.toString());
             if (SqlFaults.isMissingObject(e)) {
                 follower.checkTables();
             }

@@ -203,7 +203,7 @@ public final class ApplicationService implements LedgerService, WebApplication {
         try {
             return blueprint.document(path);
         } catch (RuntimeException e) {
-            throw HandlerFaults.forCaller("a public document", e, /* isStaff= */ false);
+            throw kit.faults().forCaller("a public document", e, /* isStaff= */ false);
         }
     }
 

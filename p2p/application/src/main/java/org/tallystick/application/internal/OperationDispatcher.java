@@ -143,7 +143,7 @@ final class OperationDispatcher {
         try {
             return work.get();
         } catch (LedgerException e) { // of the checks, such as while the service's key is away
-            throw HandlerFaults.forCaller(operation.name(), e, /* isStaff= */ false);
+            throw kit.faults().forCaller(operation.name(), e, /* isStaff= */ false);
         }
     }
 
@@ -324,21 +324,22 @@ final class OperationDispatcher {
         });
     }
 
-    private static Bytes jsonOf(Registered operation, Object answer, Throwable fault) {
+    private Bytes jsonOf(Registered operation, Object answer, Throwable fault) {
         if (fault != null) {
-            throw HandlerFaults.forCaller(
-                    operation.name(),
-                    fault instanceof RuntimeException known ? known : new CompletionException(fault),
-                    false);
+            throw kit.faults()
+                    .forCaller(
+                            operation.name(),
+                            fault instanceof RuntimeException known ? known : new CompletionException(fault),
+                            false);
         }
         return Bytes.utf8(TypedJson.write(answer));
     }
 
-    private static <T> T guarded(Registered operation, Caller caller, Supplier<T> work) {
+    private <T> T guarded(Registered operation, Caller caller, Supplier<T> work) {
         try {
             return work.get();
         } catch (RuntimeException e) {
-            throw HandlerFaults.forCaller(operation.name(), e, caller.isStaff());
+            throw kit.faults().forCaller(operation.name(), e, caller.isStaff());
         }
     }
 

@@ -9,8 +9,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.application.DossierContract.Adopt;
 import org.tallystick.application.DossierContract.HeadOf;
@@ -44,7 +42,6 @@ import org.tallystick.schema.ValueJson;
  * @param showsPrivate whether the reader may see what private dossiers hold
  */
 record OrderViews(RunningKit kit, OrderStore orders, VersionChanges changes, boolean showsPrivate) {
-    private static final Logger LOG = LoggerFactory.getLogger(OrderViews.class);
     private static final int STEPS_PER_PAGE = 50;
     private static final int CALL_BYTES_PER_PAGE = 1 << 19;
     private static final int BYTES_BESIDE_A_CALL = 32;
@@ -112,7 +109,7 @@ record OrderViews(RunningKit kit, OrderStore orders, VersionChanges changes, boo
         } catch (LedgerBusyException e) {
             throw e;
         } catch (RuntimeException e) {
-            LOG.warn("the notes of the order {} failed", order.summary().order(), HandlerFaults.withoutMessages(e));
+            kit.faults().logOfNotes(order.summary().order(), e);
             return List.of(Note.warning("NotesUnavailable"));
         }
     }

@@ -38,6 +38,7 @@ final class RunningKit implements Kit {
     private final SqlLists lists;
     private final Catalogue catalogue = new Catalogue();
     private final SeenDossiers seen = new SeenDossiers();
+    private final HandlerFaults faults = new HandlerFaults();
     private final VersionReader reader;
     private final Filing filing;
 
@@ -110,6 +111,10 @@ final class RunningKit implements Kit {
     @Override
     public Optional<Hash> personOf(AccountId key) {
         return query(new ApprovalsContract.PersonOf(organisation(), key));
+    }
+
+    HandlerFaults faults() {
+        return faults;
     }
 
     Staff staff(String organisation, Hash person) {

@@ -7,18 +7,20 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.application.Lists;
 import org.tallystick.application.Lists.RowMapper;
-import org.tallystick.model.SafeText;
+import org.tallystick.internal.runtime.FaultLog;
 import org.tallystick.projection.SqlProjection;
 
 /** {@link Lists} over the projection's database. */
-record SqlLists(ServiceLink link, SqlProjection projection, SqlConnections database, Queue<String> missingIndexes)
+record SqlLists(
+        ServiceLink link,
+        SqlProjection projection,
+        SqlConnections database,
+        Queue<String> missingIndexes,
+        FaultLog faults)
         implements Lists {
-    private static final Logger LOG = LoggerFactory.getLogger(SqlLists.class);
     private static final Duration POLL = Duration.ofMillis(10);
     private static final int MAX_POLLS = 1_000;
 
@@ -26,7 +28,7 @@ record SqlLists(ServiceLink link, SqlProjection projection, SqlConnections datab
     private static final List<String> AUTHORS_FAULTS = List.of("22", "42", "9001");
 
     SqlLists(ServiceLink link, SqlProjection projection, SqlConnections database) {
-        this(link, projection, database, new ConcurrentLinkedQueue<>());
+        this(link, projection, database, new ConcurrentLinkedQueue<>(), FaultLog.of(SqlLists.class));
     }
 
     void index(String table, List<String> columns) {
@@ -47,7 +49,7 @@ record SqlLists(ServiceLink link, SqlProjection projection, SqlConnections datab
                 try {
                     database.write(connection -> SqlConnections.update(connection, sql));
                 } catch (SQLException e) {
-                    LOG.warn("an index cannot be made: {}", SafeText.line(e.getMessage()));
+                    faults.add("an index cannot be made (" + sql + ")", e.getMessage());
                     missingIndexes.add(sql);
                 }
             });
@@ -62,7 +64,8 @@ record SqlLists(ServiceLink link, SqlProjection projection, SqlConnections datab
             return database.list(connection -> SqlConnections.select(connection, sql, mapper, arguments));
         } catch (SQLException e) {
             if (AUTHORS_FAULTS.stream().anyMatch(String.valueOf(e.getSQLState())::startsWith)) {
-                LOG.warn("a query is wrong: {}", SafeText.line(e.getMessage())); // it has only what the ledger has
+                // The message has only what the ledger has.
+                faults.add("a query is wrong (SQL state " + e.getSQLState() + ")", e.getMessage());
                 throw new IllegalStateException("the query is wrong (SQL state " + e.getSQLState() + ")", e);
             }
             throw SqlConnections.busy(e);

@@ -13,11 +13,13 @@ import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.LedgerException;
 
 class HandlerFaultsTest {
+    private final HandlerFaults faults = new HandlerFaults();
+
     @Test
     void noMessageOfAnUnknownFaultReachesCallerOrLog() {
         RuntimeException fault = new IllegalArgumentException("Zoë", new IOException("Zoë"));
 
-        assertThat(HandlerFaults.forCaller("Pay", fault, true))
+        assertThat(faults.forCaller("Pay", fault, true))
                 .isExactlyInstanceOf(IllegalStateException.class)
                 .hasStackTraceContaining("IOException")
                 .satisfies(
@@ -30,17 +32,17 @@ class HandlerFaultsTest {
     void onlyStaffLearnMoreOfARevertThanItsCode() {
         RuntimeException revert = new CompletionException(new RevertedException("NotEnoughLeft", "300 granted"));
 
-        assertThat(((OperationRejectedException) HandlerFaults.forCaller("Pay", revert, false)).values())
+        assertThat(((OperationRejectedException) faults.forCaller("Pay", revert, false)).values())
                 .isEmpty();
-        assertThat(((OperationRejectedException) HandlerFaults.forCaller("Pay", revert, true)).values())
+        assertThat(((OperationRejectedException) faults.forCaller("Pay", revert, true)).values())
                 .containsKey("text");
     }
 
     @Test
     void whatMayPassIsBusy() {
-        assertThat(HandlerFaults.forCaller("Pay", new LedgerException("the device is away"), false))
+        assertThat(faults.forCaller("Pay", new LedgerException("the device is away"), false))
                 .isInstanceOf(LedgerBusyException.class);
-        assertThat(HandlerFaults.forCaller("Pay", new RevertedException("IndexBehind", ""), false))
+        assertThat(faults.forCaller("Pay", new RevertedException("IndexBehind", ""), false))
                 .isInstanceOf(LedgerBusyException.class);
     }
 }

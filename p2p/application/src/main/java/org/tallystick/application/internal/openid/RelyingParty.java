@@ -23,11 +23,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.application.internal.signin.SignInRefusal;
 import org.tallystick.application.signin.IdentityProvider;
-import org.tallystick.model.SafeText;
+import org.tallystick.internal.runtime.FaultLog;
 
 /** The authorization code flow of OpenID Connect. No code, token or claim reaches the log. Thread-safe. */
 public final class RelyingParty implements IdentityProvider {
@@ -35,12 +33,12 @@ public final class RelyingParty implements IdentityProvider {
     static final int MAX_CONVERSATIONS = 16;
 
     private static final int MAX_CODE_LENGTH = 4096;
-    private static final Logger LOG = LoggerFactory.getLogger(RelyingParty.class);
 
     private final OpenIdSettings settings;
     private final ProviderHttp http;
     private final ProviderDiscovery discovery;
     private final IdTokenCheck tokenCheck;
+    private final FaultLog faults = FaultLog.of(RelyingParty.class);
     private final Semaphore conversations = new Semaphore(MAX_CONVERSATIONS);
 
     /** @param clock the real time, which the provider has too */
@@ -109,14 +107,16 @@ public final class RelyingParty implements IdentityProvider {
         try {
             return identify(provider, attempt, redeem(provider, attempt, code));
         } catch (IOException e) {
-            LOG.warn("Staff cannot sign in: {} is not available: {}", settings.issuer(), SafeText.line(e.toString()));
+            faults.add("Staff cannot sign in: " + settings.issuer() + " is not available", e.toString());
             throw SignInRefusal.PROVIDER_UNAVAILABLE.exception();
         } catch (BadJOSEException | JOSEException e) {
-            LOG.warn("A token of {} was rejected: {}", settings.issuer(), SafeText.line(e.getMessage()));
+            faults.add("A token of " + settings.issuer() + " was rejected", e.getMessage());
             throw SignInRefusal.BAD_TOKEN.exception();
         } catch (ParseException | java.text.ParseException | IllegalArgumentException e) {
             // The message of a parser can quote the token.
-            LOG.warn("An answer of {} is not what OpenID Connect prescribes", settings.issuer());
+            faults.add(
+                    "An answer of " + settings.issuer() + " is not what OpenID Connect prescribes",
+                    e.getClass().getSimpleName());
             throw SignInRefusal.BAD_TOKEN.exception();
         }
     }
@@ -137,10 +137,7 @@ public final class RelyingParty implements IdentityProvider {
         }
         String error = response.toErrorResponse().getErrorObject().getCode();
         if (!"invalid_grant".equals(error)) { // which every stranger can cause with a made-up code
-            LOG.warn(
-                    "{} refuses this client with {}; check its id and its key or secret",
-                    settings.issuer(),
-                    SafeText.line(error));
+            faults.add(settings.issuer() + " refuses this client; check its id and its key or secret", error);
         }
         throw SignInRefusal.PROVIDER_REFUSED.exception();
     }

@@ -274,4 +274,22 @@ class RelyingPartyTest {
 
         assertThat(log.toString(StandardCharsets.UTF_8)).contains("all is well").doesNotContain("\nINFO", "\u001b");
     }
+
+    @Test
+    void aStrangerWhoRepeatsASignInWhileTheProviderIsAwayDoesNotFillTheLog() {
+        party.begin(ATTEMPT, false); // its metadata is known
+        provider.close();
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        PrintStream standardError = System.err;
+
+        System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
+        try {
+            assertRefused(CODE, "ProviderUnavailable");
+            assertRefused(CODE, "ProviderUnavailable");
+        } finally {
+            System.setErr(standardError);
+        }
+
+        assertThat(log.toString(StandardCharsets.UTF_8)).containsOnlyOnce("Staff cannot sign in");
+    }
 }

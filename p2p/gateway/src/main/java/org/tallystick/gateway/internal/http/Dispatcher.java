@@ -27,6 +27,7 @@ import org.tallystick.gateway.internal.shares.GatewayPlaces;
 import org.tallystick.gateway.internal.shares.GroupWorkers;
 import org.tallystick.gateway.internal.shares.JobQueue;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
+import org.tallystick.internal.runtime.FaultLog;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.runtime.NodeRuntime;
 
@@ -71,7 +72,7 @@ final class Dispatcher {
         this.runtime = runtime;
         this.budgets = budgets;
         this.charges = new RequestCharges(budgets);
-        this.faults = new FaultLog(runtime::nanoTime);
+        this.faults = FaultLog.of(Dispatcher.class, runtime::nanoTime);
         this.headHeight = headHeight;
         workers.put(RouteWorker.INLINE, new FairWorker("bodies", runtime, budgets)); // only for large bodies
         workers.put(RouteWorker.BLOCKS, new FairWorker("blocks", runtime, budgets));
@@ -105,7 +106,7 @@ final class Dispatcher {
 
     /** The problem that a fault means for the client. An unexpected fault is logged, within a limit. */
     HttpProblem problemOf(Throwable fault) {
-        return HttpProblem.of(fault, faults::add);
+        return HttpProblem.of(fault, unexpected -> faults.add("a request failed", unexpected));
     }
 
     /** Completes if the client of an open stream may still read it, and otherwise fails with an {@link HttpProblem}. */

@@ -1,4 +1,4 @@
-package org.tallystick.gateway.internal.http;
+package org.tallystick.internal.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,8 +9,10 @@ import org.junit.jupiter.api.Test;
 class FaultLogTest {
     private final List<String> lines = new ArrayList<>();
     private long nowNanos;
-    private final FaultLog log =
-            new FaultLog(() -> nowNanos, (line, fault) -> lines.add(line + ": " + fault.getMessage()));
+    private final FaultLog log = new FaultLog(
+            () -> nowNanos,
+            (line, fault) -> lines.add(fault == null ? line : line + ": " + fault.getMessage()),
+            (line, fault) -> {});
 
     /** As the fault of an application's handler: the same outside, whatever its cause. */
     private static Throwable thrownAt(int line, String message) {
@@ -22,23 +24,33 @@ class FaultLogTest {
     @Test
     void aFaultThatAClientRepeatsIsLoggedOnceAMinuteAndHidesNoOther() {
         for (int i = 0; i < 100; i++) {
-            log.add(thrownAt(1, "no entry " + i));
+            log.add("a request failed", thrownAt(1, "no entry " + i));
         }
-        log.add(thrownAt(2, "another"));
+        log.add("a request failed", thrownAt(2, "another"));
         nowNanos += FaultLog.INTERVAL.toNanos();
-        log.add(thrownAt(1, "again"));
+        log.add("a request failed", thrownAt(1, "again"));
 
         assertThat(lines)
                 .containsExactly(
                         "a request failed: no entry 0",
                         "a request failed: another",
-                        "a request failed, as did 99 since the last such entry: again");
+                        "a request failed (and 99 times since the last such entry): again");
+    }
+
+    @Test
+    void linesDifferByTheirEventAndNotByTheirDetail() {
+        log.add("a query is wrong", "no table\na");
+        log.add("a query is wrong", "no table b");
+        log.add("an index cannot be made", "no table b");
+
+        assertThat(lines).hasSize(2).noneMatch(line -> line.contains("\n"));
+        assertThat(lines.get(1)).isEqualTo("an index cannot be made: no table b");
     }
 
     @Test
     void kindsBeyondTheLimitCountAsOne() {
         for (int line = 1; line < 2 * FaultLog.MAX_KINDS; line++) {
-            log.add(thrownAt(line, ""));
+            log.add("a request failed", thrownAt(line, ""));
         }
 
         assertThat(lines).hasSize(FaultLog.MAX_KINDS + 1);

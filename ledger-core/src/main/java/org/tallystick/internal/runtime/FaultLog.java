@@ -1,4 +1,4 @@
-package org.tallystick.gateway.internal.http;
+package org.tallystick.internal.runtime;
 
 import java.time.Duration;
 import java.util.HashMap;
@@ -12,16 +12,16 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.model.SafeText;
 
 /**
- * Logs the unexpected faults of requests. A client that has found one, such as a query that throws, can repeat it a hundred times a
- * second. So each kind of fault is logged once a minute, and a flood of one kind hides no other. Thread-safe.
+ * Logs the faults of requests. A client that has found one, such as a query that throws or a database that is away, can repeat it a
+ * hundred times a second. So each kind of fault is logged once a minute, and a flood of one kind hides no other. The repeats have
+ * the level DEBUG. Thread-safe.
  */
-final class FaultLog {
+public final class FaultLog {
     static final Duration INTERVAL = Duration.ofMinutes(1);
 
     /** Further kinds count as one. */
     static final int MAX_KINDS = 256;
 
-    private static final Logger LOG = LoggerFactory.getLogger(FaultLog.class);
     private static final String OTHER_KINDS = "";
 
     /** The depth to which causes are followed; they can form a ring. */
@@ -32,6 +32,7 @@ final class FaultLog {
 
     private final LongSupplier nanoTime;
     private final BiConsumer<String, Throwable> warn;
+    private final BiConsumer<String, Throwable> debug;
     private final Map<String, LastEntry> byKind = new HashMap<>(); // guarded by this
 
     private static final class LastEntry {
@@ -43,19 +44,35 @@ final class FaultLog {
         }
     }
 
-    FaultLog(LongSupplier nanoTime) {
-        this(nanoTime, LOG::warn);
-    }
-
-    FaultLog(LongSupplier nanoTime, BiConsumer<String, Throwable> warn) {
+    FaultLog(LongSupplier nanoTime, BiConsumer<String, Throwable> warn, BiConsumer<String, Throwable> debug) {
         this.nanoTime = nanoTime;
         this.warn = warn;
+        this.debug = debug;
     }
 
-    void add(Throwable fault) {
+    /** Writes to the logger of a class, by the operating system's time. */
+    public static FaultLog of(Class<?> owner) {
+        return of(owner, SystemRuntime::now);
+    }
+
+    /** Writes to the logger of a class. */
+    public static FaultLog of(Class<?> owner, LongSupplier nanoTime) {
+        Logger log = LoggerFactory.getLogger(owner);
+        return new FaultLog(nanoTime, log::warn, log::debug);
+    }
+
+    /** Logs a stack trace. Kinds differ by the event, which no client may choose, and by where the fault began. */
+    public void add(String event, Throwable fault) {
         Throwable shown = SafeText.thrown(fault);
-        lineIfDue(kindOf(shown))
-                .ifPresentOrElse(line -> warn.accept(line, shown), () -> LOG.debug("a request failed", shown));
+        lineIfDue(event + kindOf(shown), event)
+                .ifPresentOrElse(line -> warn.accept(line, shown), () -> debug.accept(event, shown));
+    }
+
+    /** Logs one line. Kinds differ by the event, which no client may choose; the detail may be any text. */
+    public void add(String event, String detail) {
+        String ending = ": " + SafeText.line(detail);
+        lineIfDue(event, event)
+                .ifPresentOrElse(line -> warn.accept(line + ending, null), () -> debug.accept(event + ending, null));
     }
 
     /** Where the first cause was thrown. Its message does not count, since a client may choose that. */
@@ -68,7 +85,7 @@ final class FaultLog {
                 + Stream.of(first.getStackTrace()).limit(FRAMES).toList();
     }
 
-    private synchronized Optional<String> lineIfDue(String kind) {
+    private synchronized Optional<String> lineIfDue(String kind, String event) {
         long now = nanoTime.getAsLong();
         String counted = byKind.size() < MAX_KINDS || byKind.containsKey(kind) ? kind : OTHER_KINDS;
         LastEntry last = byKind.get(counted);
@@ -78,9 +95,6 @@ final class FaultLog {
         }
         byKind.put(counted, new LastEntry(now));
         long leftOut = last == null ? 0 : last.leftOutSince;
-        return Optional.of(
-                leftOut == 0
-                        ? "a request failed"
-                        : "a request failed, as did " + leftOut + " since the last such entry");
+        return Optional.of(leftOut == 0 ? event : event + " (and " + leftOut + " times since the last such entry)");
     }
 }
