@@ -1,7 +1,7 @@
 package org.tallystick.internal.schema;
 
 import java.math.BigDecimal;
-import java.text.NumberFormat;
+import java.text.DecimalFormatSymbols;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -16,6 +16,7 @@ import org.tallystick.schema.RecordValue;
 public final class Units {
     private static final Pattern FRACTION = Pattern.compile("(.+)/1(0{1,18})");
     private static final Pattern DEPENDENT = Pattern.compile("([\\w.]+): (\\w+=.+)");
+    private static final int LETTERS_OF_A_LANGUAGE = 2;
 
     private Units() {}
 
@@ -64,9 +65,16 @@ public final class Units {
     static String show(long count, String unit, String language, UnaryOperator<String> translation) {
         Matcher fraction = FRACTION.matcher(unit);
         int digits = fraction.matches() ? fraction.group(2).length() : 0;
-        NumberFormat format = NumberFormat.getNumberInstance(Locale.forLanguageTag(language));
-        format.setGroupingUsed(false);
-        format.setMinimumFractionDigits(digits);
-        return format.format(BigDecimal.valueOf(count, digits)) + " " + SafeText.line(translation.apply(name(unit)));
+        String number = BigDecimal.valueOf(count, digits).toPlainString().replace('.', decimalSeparator(language));
+        return number + " " + SafeText.line(translation.apply(name(unit)));
+    }
+
+    /** The JDK keeps its data of each locale for good, and a client can name any. So it is asked only for those of labels. */
+    private static char decimalSeparator(String language) {
+        if (language.equals("nl")) {
+            return ','; // a reduced runtime knows only English
+        }
+        Locale locale = language.length() == LETTERS_OF_A_LANGUAGE ? Locale.forLanguageTag(language) : Locale.ROOT;
+        return DecimalFormatSymbols.getInstance(locale).getDecimalSeparator();
     }
 }

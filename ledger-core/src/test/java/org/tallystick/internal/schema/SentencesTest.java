@@ -54,6 +54,13 @@ class SentencesTest {
         assertThat(say("Price = x\nPay = " + "{signed}".repeat(33), pay)).isEqualTo("x".repeat(31) + "……");
     }
 
+    /** The JDK keeps its data of each locale for good, and a client can name any language. */
+    @Test
+    void onlyALanguageThatLabelsCanHaveIsLookedUpInTheJdk() {
+        assertThat(Units.show(-1_250, "kWh/1000", "de", unit -> unit)).isEqualTo("-1,250 kWh");
+        assertThat(Units.show(-1_250, "kWh/1000", "dsb", unit -> unit)).isEqualTo("-1.250 kWh");
+    }
+
     private static RecordType.Field field(String name, FieldType type) {
         return new RecordType.Field(name, type, false, Optional.empty());
     }
