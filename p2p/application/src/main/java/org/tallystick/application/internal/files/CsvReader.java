@@ -2,7 +2,6 @@ package org.tallystick.application.internal.files;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
@@ -24,10 +24,7 @@ final class CsvReader {
     /** How some programs keep Excel from dropping leading zeros. */
     private static final Pattern TEXT_FORMULA = Pattern.compile("^=\"([^\"]*+)\"$");
 
-    /** Those in which Excel saves "CSV", "CSV (MS-DOS)" and "CSV (Macintosh)" in western Europe. */
-    private static final List<String> LEGACY_ENCODINGS = List.of("windows-1252", "IBM850", "x-MacRoman");
-
-    /** What Windows-1252 makes of the accents of the other two. */
+    /** What Windows-1252 makes of the accents of the other legacy encodings. */
     private static final Pattern MISREAD = Pattern.compile("\\p{L}[‚ƒ„†‡ˆ‰‹‘•Ÿ¡¢£¤]|\\p{Ll}[ŠŽ]|\\p{L}”\\p{L}|\uFFFD");
 
     private static final String USUAL_ACCENTS = "áäçéèëíïñóöúü";
@@ -102,31 +99,29 @@ final class CsvReader {
         if (file.length >= 4 && file[0] == 0 && file[2] == 0) {
             return new String(file, StandardCharsets.UTF_16BE);
         }
-        Charset legacy = legacyEncoding(file);
+        LegacyEncoding legacy = legacyEncoding(file);
         StringBuilder text = new StringBuilder();
         new String(file, StandardCharsets.ISO_8859_1).lines().forEach(line -> {
             byte[] bytes = line.getBytes(StandardCharsets.ISO_8859_1);
-            text.append(UploadedBytes.utf8(bytes).orElseGet(() -> new String(bytes, legacy)))
+            text.append(UploadedBytes.utf8(bytes).orElseGet(() -> legacy.decode(bytes)))
                     .append('\n');
         });
         return text.toString();
     }
 
     /** Windows-1252, unless that gives words which no name has, and another encoding gives more usual accents. */
-    private static Charset legacyEncoding(byte[] file) {
+    private static LegacyEncoding legacyEncoding(byte[] file) {
         byte[] legacy = new String(file, StandardCharsets.ISO_8859_1)
                 .lines()
                 .filter(line -> UploadedBytes.utf8(line.getBytes(StandardCharsets.ISO_8859_1))
                         .isEmpty())
                 .collect(Collectors.joining("\n"))
                 .getBytes(StandardCharsets.ISO_8859_1);
-        if (!MISREAD.matcher(new String(legacy, UploadedBytes.WINDOWS_1252)).find()) {
-            return UploadedBytes.WINDOWS_1252;
+        if (!MISREAD.matcher(LegacyEncoding.WINDOWS.decode(legacy)).find()) {
+            return LegacyEncoding.WINDOWS;
         }
-        return LEGACY_ENCODINGS.stream()
-                .filter(Charset::isSupported)
-                .map(Charset::forName)
-                .max(Comparator.comparing(encoding -> new String(legacy, encoding)
+        return Stream.of(LegacyEncoding.values())
+                .max(Comparator.comparing(encoding -> encoding.decode(legacy)
                         .chars()
                         .filter(letter -> USUAL_ACCENTS.indexOf(letter) >= 0)
                         .count()))
