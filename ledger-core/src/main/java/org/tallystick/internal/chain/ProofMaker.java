@@ -205,7 +205,7 @@ public final class ProofMaker {
             Brake.forQuery().run(() -> contract.query(wanted.query(), state));
         } catch (ContractRevert | ResourceMeter.Exhausted e) {
             LOG.debug("a proof that contract {} cannot answer", contract.id(), SafeText.thrown(e));
-        } catch (RuntimeException | BrakeError e) {
+        } catch (LedgerException | BrakeError e) {
             throw e;
         } catch (Throwable e) {
             throw ContractSet.failedQuery(contract.id(), e);

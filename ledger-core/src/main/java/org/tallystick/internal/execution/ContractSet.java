@@ -169,7 +169,7 @@ public record ContractSet(
         }
     }
 
-    /** What a query ends with when the contract throws an Error, which is no fault of the node. */
+    /** What a query ends with when the contract throws, which is no fault of the node or of the reader. */
     public static LedgerException failedQuery(ContractId contract, Throwable thrown) {
         return new LedgerException(
                 "contract " + contract + " failed on the query: " + describe(thrown), SafeText.thrown(thrown));

@@ -51,6 +51,7 @@ import org.tallystick.model.ContractCode;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Fee;
 import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerException;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
 import org.tallystick.spi.runtime.NodeRuntime;
@@ -231,7 +232,7 @@ public final class QueryService {
                     "a query may use " + ContractStateReader.QUERY_LIMIT + " resource units; ask for less at once");
         } catch (BrakeError e) {
             return new QueryResult.Reverted("out-of-resources", "the query ends with " + ContractSet.describe(e));
-        } catch (RuntimeException e) {
+        } catch (LedgerException e) { // the node's own, as of the store
             throw e;
         } catch (Throwable e) {
             throw ContractSet.failedQuery(contract.id(), e);

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -18,6 +19,8 @@ import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.TransactionCodec;
+import org.tallystick.contract.Query;
+import org.tallystick.contract.RecordContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
@@ -128,6 +131,37 @@ class ContractFaultTest {
                         .succeeded())
                 .isTrue();
         assertThat(ledger.ready()).succeedsWithin(Duration.ofSeconds(20));
+    }
+
+    @Test
+    void anUncheckedExceptionOfAQueryNamesItsContract() throws Exception {
+        Ledger ledger = new SoloLedger()
+                .contract(new Careless())
+                .contract(new RawContract(ODD, (call, context) -> call))
+                .open();
+        opened.add(ledger);
+        result(ledger.submit(sign(ledger, 0, Bytes.utf8("a proof needs a block"))));
+        Careless.Ask ask = new Careless.Ask();
+        Bytes request = new Careless().codec().encode(ask);
+
+        for (CompletableFuture<?> answer :
+                List.of(ledger.query(ask), ledger.prove(ProofRequest.answer(new ContractId("careless"), request)))) {
+            assertThat(answer)
+                    .failsWithin(Duration.ofSeconds(10))
+                    .withThrowableThat()
+                    .withMessageContaining("contract careless failed on the query");
+        }
+    }
+
+    public static final class Careless extends RecordContract {
+        public record Ask() implements Query<Long> {}
+
+        public Careless() {
+            super("careless", 1);
+            query(Ask.class, (ask, state) -> {
+                throw new IllegalStateException("the store is damaged");
+            });
+        }
     }
 
     @ParameterizedTest

@@ -23,6 +23,27 @@ class GatewayBrakeTest extends GatewayFixture {
         }
     }
 
+    public static final class Careless extends RecordContract {
+        public record Salary() implements Query<Long> {}
+
+        public Careless() {
+            super("careless", 1);
+            query(Salary.class, (query, state) -> {
+                throw new IllegalArgumentException("Saartje earns too much");
+            });
+        }
+    }
+
+    @Test
+    void anExceptionOfAQueryIsNeitherShownToTheClientNorBlamedOnIt() {
+        open(new Careless());
+
+        var answer = post("/v1/contracts/careless/queries/Salary", "{}");
+
+        assertThat(answer.statusCode()).isEqualTo(500);
+        assertThat(answer.body()).doesNotContain("Saartje");
+    }
+
     private String sum(long rounds, int cells) {
         return post("/v1/contracts/greedy/queries/Sum", "{\"rounds\": \"" + rounds + "\", \"cells\": " + cells + "}")
                 .body();
