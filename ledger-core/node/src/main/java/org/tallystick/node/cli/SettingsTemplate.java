@@ -21,7 +21,7 @@ final class SettingsTemplate {
         for (Setting setting : Setting.values()) {
             if (setting == Setting.LISTEN) {
                 text.add(entry(setting.meaning(), setting.key(), "", listen));
-            } else if (setting != Setting.DIRECTORY) { // the file is in it
+            } else if (setting != Setting.DIRECTORY && setting != Setting.PEERS) { // the file is in the directory
                 String value = kept.contains(setting) ? settings.text(setting) : setting.preset();
                 text.add(entry(setting.meaning(), setting.key(), setting.preset(), value));
             }
@@ -33,6 +33,8 @@ final class SettingsTemplate {
                     isOfSigner ? settings.applicationValues().orElseThrow().text(option.key()) : option.preset();
             text.add(entry(option.meaning(), Setting.APPLICATION.key() + "." + option.key(), option.preset(), value));
         }
+        // Last, beside the line that join appends. That line would silently override one that was filled in further up.
+        text.add(entry(Setting.PEERS.meaning(), Setting.PEERS.key(), "", ""));
         return text.toString();
     }
 

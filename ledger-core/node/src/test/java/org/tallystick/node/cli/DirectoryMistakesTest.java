@@ -63,6 +63,19 @@ class DirectoryMistakesTest extends Terminal {
                 .doesNotContainKey("cuijk.example");
     }
 
+    /** Of two lines the last counts, so an operator who filled in one far above would change nothing. */
+    @Test
+    void thePeersOfAJoinStandBesideTheirPlaceholder() throws Exception {
+        ok("a", "init a");
+        String id = member("id", "a", "found towns a/card.json");
+
+        ok("a", "join genesis.json " + id + " --peers breda.example:30303");
+
+        assertThat(Files.readString(directory.resolve("a").resolve(Tallystick.FILE)))
+                .containsOnlyOnce("#peers=")
+                .endsWith("#peers=\n\npeers=breda.example:30303\n");
+    }
+
     @Test
     void anEmptyMountPointIsNotMadeIntoAStoreByACheckButTakesABackup() throws Exception {
         Path home = directory.resolve("a");

@@ -12,6 +12,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
+import java.security.UnrecoverableKeyException;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
@@ -135,6 +136,9 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
             return "the user " + System.getProperty("user.name") + " may not read it";
         } else if (fault instanceof NoSuchFileException) {
             return "there is no such file";
+        } else if (fault.getCause()
+                instanceof UnrecoverableKeyException) { // also for these two, with the right password
+            return "its password is incorrect, or is not ASCII, or openssl has read it with a Windows line ending";
         }
         return fault.getMessage() == null ? "it is incomplete" : fault.getMessage();
     }

@@ -108,6 +108,16 @@ class GatewayCertificateTest {
         }
     }
 
+    /** The operator has given openssl the same file, so a bare "incorrect" would not help. */
+    @Test
+    void aPasswordThatDoesNotFitIsExplainedByWhatOpensslDoes() throws Exception {
+        password = "another";
+        byte[] keyStore = keyStore(-1, 90);
+        password = "secret";
+
+        assertThatThrownBy(() -> open(keyStore)).hasMessageContainingAll("ASCII", "line ending");
+    }
+
     @Test
     void aRunningGatewayFollowsASwappedLinkAndItsWarningEnds() throws Exception {
         byte[] ending = keyStore(-88, 2);
