@@ -283,4 +283,18 @@ class NginxIT extends InBrowser {
         tabs.get(0).click("button");
         tabs.forEach(tab -> see(tab, "[1,1]"));
     }
+
+    /** Chromium throws while cookies are blocked; a web view without storage gives null. */
+    @Test
+    void thePageTellsABrowserWithoutStorageWhatItNeeds() {
+        for (String storage : List.of("throw new DOMException('', 'SecurityError')", "return null")) {
+            Page page = browser.newContext(new Browser.NewContextOptions().setIgnoreHTTPSErrors(true))
+                    .newPage();
+            page.addInitScript("Object.defineProperty(window, 'localStorage', { get() { " + storage + "; } })");
+
+            page.navigate(shipped);
+
+            see(page, "Allow this site to store data");
+        }
+    }
 }

@@ -9,15 +9,16 @@ import {
   OWN_KEY,
   checkSameLedger,
   expectedLedger,
+  hasStorage,
   readStatus,
   session,
   storedTrust,
 } from './js/page/session.js';
 import { currentSignIn } from './js/page/common-sign-in.js';
-import { Key, connect } from './tallystick.js';
+import { Key, LedgerError, connect } from './tallystick.js';
 import { language } from './words.js';
 
-/** @import { Client, LedgerError } from './tallystick.js' */
+/** @import { Client } from './tallystick.js' */
 
 const TICK_MILLIS = 1_000;
 
@@ -104,6 +105,9 @@ function connectWith(key) {
 
 /** Connects with the key of a sign-in, or else this browser's, to the ledger that this browser first saw at this address. */
 async function openSession() {
+  if (!hasStorage()) {
+    throw new LedgerError('NO_STORAGE', 'the page keeps its key and what it trusts in the browser');
+  }
   session.key = (await currentSignIn())?.key ?? (await Key.load(OWN_KEY));
   const client = await connectWith(session.key);
   client.trust = storedTrust(client.chainId);

@@ -1,6 +1,6 @@
 // The sign-in of a member of staff, which the pages of an application and the ledger's page share in all tabs of a browser.
 import { Key } from '../../tallystick.js';
-import { GATEWAY } from './session.js';
+import { GATEWAY, hasStorage } from './session.js';
 
 /**
  * What this browser remembers of a sign-in. It only decides what is shown: the rights are the key's roles on the ledger.
@@ -25,7 +25,8 @@ export const SIGN_IN_KEY = `staff ${GATEWAY.pathname}`;
 
 /** @returns {SharedSignIn | undefined} also one that has ended */
 export function sharedSignIn() {
-  return JSON.parse(localStorage.getItem(RECORD) ?? 'null') ?? undefined;
+  const stored = hasStorage() ? localStorage.getItem(RECORD) : null;
+  return stored ? JSON.parse(stored) : undefined;
 }
 
 /** @param {SharedSignIn | undefined} signIn for all tabs; undefined signs them out */

@@ -131,6 +131,7 @@ export const EN = {
   'problem.PROXY_REJECTED': 'A server between you and the ledger refused this. Reload the page, or ask its operator.',
   'problem.INDETERMINATE': 'It is not known yet whether this succeeded. Look it up before you send it again.',
   'problem.NOT_FOUND': 'This node does not have this.',
+  'problem.NO_STORAGE': 'This browser blocks what the page needs. Allow this site to store data, and reload.',
   'problem.NO_PROJECTION': 'This node keeps no lists. Its operator can switch them on.',
   'problem.FEE_DECLINED': 'Nothing was signed.',
   'problem.FEE_TOO_LOW': 'The price has risen meanwhile. Nothing was paid; try again.',

@@ -134,6 +134,7 @@ export const NL = {
     'Een server tussen u en het grootboek weigert dit. Laad de pagina opnieuw, of vraag het de beheerder.',
   'problem.INDETERMINATE': 'Het is nog niet bekend of dit is gelukt. Zoek het op voordat u het opnieuw verstuurt.',
   'problem.NOT_FOUND': 'Deze node heeft dit niet.',
+  'problem.NO_STORAGE': 'Deze browser blokkeert opslag. Sta deze site toe gegevens op te slaan, en laad opnieuw.',
   'problem.NO_PROJECTION': 'Deze node houdt geen lijsten bij. De beheerder kan ze aanzetten.',
   'problem.FEE_DECLINED': 'Er is niets ondertekend.',
   'problem.FEE_TOO_LOW': 'De prijs is intussen gestegen. Er is niets betaald; probeer het opnieuw.',

@@ -81,6 +81,15 @@ export class OtherLedgerError extends LedgerError {
   }
 }
 
+/** A browser that blocks cookies throws at each use of its storage, and a web view may have none. */
+export function hasStorage() {
+  try {
+    return Boolean(localStorage);
+  } catch {
+    return false;
+  }
+}
+
 /**
  * Remembers the ledger at the first visit, and throws an OtherLedgerError for another one later.
  * @param {string} chainId
