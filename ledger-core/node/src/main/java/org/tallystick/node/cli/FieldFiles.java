@@ -41,11 +41,12 @@ final class FieldFiles {
             throw Exit.USAGE.because(source + " has more than 1 MiB");
         }
         String withoutByteOrderMark = new String(content, StandardCharsets.UTF_8).replaceFirst("^\\uFEFF", "");
-        List<String> lines = withoutByteOrderMark.lines().toList();
+        // As for the shell's tools, a lone carriage return ends no line. Otherwise a value could set a further field.
+        List<String> lines = List.of(withoutByteOrderMark.split("\r?\n", -1));
         for (int i = 0; i < lines.size(); i++) {
             String place = "line " + (i + 1) + " of " + source;
             Arguments.requireIntact(place, lines.get(i), "UTF-8");
-            if (!lines.get(i).matches("(?s)|[A-Za-z][\\w.]*=.*")) {
+            if (!lines.get(i).matches("|[A-Za-z][\\w.]*=[^\r]*")) {
                 throw Exit.USAGE.because(place + " is not FIELD=VALUE");
             }
         }

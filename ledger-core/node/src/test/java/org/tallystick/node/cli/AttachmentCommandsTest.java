@@ -152,6 +152,13 @@ class AttachmentCommandsTest {
                 .hasMessageContaining("read only once");
     }
 
+    /** For read, grep and awk it is one line, so a script has taken all of it for one value. */
+    @Test
+    void aCarriageReturnWithinALineSetsNoFurtherField() {
+        assertThatThrownBy(() -> expand("bill.child=Saartje\rbill.age=7\n", "Claim", "@-"))
+                .hasMessage("line 1 of @- is not FIELD=VALUE");
+    }
+
     @Test
     void fieldsComeFromFilesAndTheStandardInputButOptionsDoNot() throws IOException {
         Files.writeString(directory.resolve("fields"), "bill.age=7\r\n");
