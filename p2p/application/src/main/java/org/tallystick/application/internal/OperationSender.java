@@ -11,6 +11,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -40,6 +41,7 @@ public final class OperationSender {
     private static final Duration TOKEN_LIFETIME = Duration.ofMinutes(5);
     private static final Duration TOKEN_MARGIN = Duration.ofMinutes(1);
     private static final int UNPROCESSABLE_CONTENT = 422;
+    private static final String UNREACHED = "the gateway could not be reached";
 
     /** Pending, behind, over budget, a proxy without its server, busy, and timed out. */
     private static final Set<Integer> WORTH_REPEATING = Set.of(202, 409, 429, 502, 503, 504);
@@ -124,18 +126,22 @@ public final class OperationSender {
     }
 
     private String request(String path, Optional<Bytes> json, Consumer<HttpURLConnection> beforeAttempt) {
-        AtomicReference<String> last = new AtomicReference<>("the gateway could not be reached");
-        return until(() -> "an answer from " + path + " (" + last.get() + ")", patience, () -> {
+        AtomicReference<String> lastAnswer = new AtomicReference<>();
+        AtomicReference<String> lastFailure = new AtomicReference<>(UNREACHED);
+        Supplier<String> awaited = () ->
+                "an answer from " + path + " (" + Objects.requireNonNullElse(lastAnswer.get(), lastFailure.get()) + ")";
+        return until(awaited, patience, () -> {
             try {
                 Answer answer = once(path, json, beforeAttempt);
                 if (answer.status() == HttpURLConnection.HTTP_OK) {
                     return Optional.of(answer.text());
                 }
-                last.set(describe(answer));
+                lastAnswer.set(describe(answer));
                 return Optional.empty();
             } catch (HttpRetryException refused) {
                 throw reasonOf(refused);
-            } catch (IOException away) {
+            } catch (IOException away) { // also a certificate that has expired or is not trusted
+                lastFailure.set(UNREACHED + ": " + away);
                 return Optional.empty();
             }
         });
@@ -205,10 +211,10 @@ public final class OperationSender {
             ProblemDocument problem = TypedJson.readStored(ProblemDocument.class, text);
             if (status == UNPROCESSABLE_CONTENT) {
                 return new OperationRejectedException(
-                        problem.reason(), problem.values().orElse(Map.of()));
+                        SafeText.line(problem.reason()), problem.values().orElse(Map.of()));
             }
             return status == HttpURLConnection.HTTP_BAD_REQUEST
-                    ? new IllegalArgumentException(problem.detail())
+                    ? new IllegalArgumentException(SafeText.line(problem.detail()))
                     : new LedgerException("status " + status + ", " + problem.reason() + ": " + problem.detail());
         } catch (MalformedException e) {
             return new LedgerException("the status " + status + " does not come from a gateway", e);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.application.internal.ScriptedGateway.Received;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
+import org.tallystick.model.SafeText;
 
 class OperationSenderTest {
     private ScriptedGateway gateway;
@@ -101,6 +103,24 @@ class OperationSenderTest {
                     .hasMessageContaining("status 503: the lists are behind the ledger");
         } finally {
             Thread.interrupted();
+        }
+    }
+
+    @Test
+    void aRequestThatNeverArrivedSaysWhy() {
+        URI closedPort = URI.create("https://127.0.0.1:1");
+        OperationSender impatient = new OperationSender(
+                closedPort, Clock.systemUTC(), ScriptedGateway.signInAt(closedPort), Duration.ofSeconds(1));
+
+        assertThatThrownBy(() -> impatient.get("/v1/me")).hasMessageMatching(".*could not be reached: .*Exception.*");
+    }
+
+    @Test
+    void theWordsOfAGatewayCannotSteerATerminal() {
+        gateway.then(400, "{'reason':'MALFORMED','detail':'a\\nb'}").then(422, "{'reason':'a\\nb','detail':''}");
+
+        for (int answer = 0; answer < 2; answer++) {
+            assertThatThrownBy(() -> sender.post("Pay", "{}")).hasMessage(SafeText.line("a\nb"));
         }
     }
 
