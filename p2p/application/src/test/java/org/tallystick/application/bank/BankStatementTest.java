@@ -9,12 +9,15 @@ import static org.tallystick.application.bank.SampleStatements.document;
 import static org.tallystick.application.bank.SampleStatements.entry;
 import static org.tallystick.application.bank.SampleStatements.statement;
 import static org.tallystick.application.internal.files.SampleFiles.assertRefused;
+import static org.tallystick.application.internal.files.SampleFiles.numbered;
+import static org.tallystick.application.internal.files.SampleFiles.textWithOneHashCode;
 import static org.tallystick.application.internal.files.SampleFiles.zip;
 
 import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.application.UnreadableFileException;
@@ -73,6 +76,41 @@ class BankStatementTest {
     @Test
     void refusesDeepNesting() {
         assertRefused(BankStatement::read, ("<a>".repeat(99) + "</a>".repeat(99)).getBytes(UTF_8), Problem.BAD_XML);
+    }
+
+    @Test
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void manyStatementsInOneMessageSlowNoReading() throws Exception {
+        assertThat(read(document(statement().repeat(50_000)))).hasSize(50_000);
+    }
+
+    @Test
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void idsWithOneHashCodeSlowNoReading() throws Exception {
+        String pages = numbered(
+                20_000, number -> statement(page(2, true)).replace(">S<", ">" + textWithOneHashCode(number) + "<"));
+        assertThat(read(document(pages))).hasSize(20_000);
+    }
+
+    @Test
+    void theHeaderOfAMessageCanHaveItsPageNumber() throws Exception {
+        String header = "<GrpHdr>" + page(1, false).replace("Stmt", "Msg") + "</GrpHdr>";
+        assertThat(read(document(header + statement())))
+                .extracting(BankStatement::complete)
+                .containsExactly(false);
+        assertThat(read(document(header + statement() + statement(page(2, true)))))
+                .extracting(BankStatement::complete)
+                .containsExactly(true);
+    }
+
+    @Test
+    void aReferenceOrReasonThatEachFindingWouldRepeatIsShort() {
+        String tooLong = "X".repeat(141);
+        String returned = detail("E", "", "<RtrInf><Rsn><Prtry>" + tooLong + "</Prtry></Rsn></RtrInf>");
+        assertThatThrownBy(() -> read(document(statement(entry("1", tooLong)))))
+                .hasMessage("BAD_VALUE at :1 AcctSvcrRef");
+        assertThatThrownBy(() -> read(document(statement(entry("1", "R", returned)))))
+                .hasMessage("BAD_VALUE at :1 Prtry");
     }
 
     private static String page(int number, boolean last) {

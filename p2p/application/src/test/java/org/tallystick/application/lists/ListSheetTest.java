@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.tallystick.application.internal.files.SampleFiles.assertRefused;
 import static org.tallystick.application.internal.files.SampleFiles.fuzz;
+import static org.tallystick.application.internal.files.SampleFiles.numbered;
 import static org.tallystick.application.internal.files.SampleFiles.zip;
 
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.application.UnreadableFileException.Problem;
@@ -161,6 +163,27 @@ class ListSheetTest {
         String row = "<row r='1'><c r='A1' s='6'><v>45000</v></c></row>";
         assertThat(ListSheet.read(workbook(false, row)).get(0).lines().get(0).cells())
                 .containsExactly("45000");
+    }
+
+    @Test
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aFormulaThatManyRowsShareIsNotWorkedOutForEach() throws Exception {
+        String first =
+                "<row><c><f t='shared' si='0' ref='A1:A9999'>" + "A1+".repeat(30_000) + "1</f><v>7</v></c></row>";
+        String others = numbered(5_000, row -> "<row><c r='A" + (row + 1) + "'><f t='shared' si='0'/></c></row>");
+        List<Line> lines =
+                ListSheet.read(workbook(false, first + others)).get(0).lines();
+        assertThat(lines.get(0).cells()).containsExactly("7");
+        assertThat(lines.get(5_000).cells()).containsExactly("#N/A");
+    }
+
+    @Test
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void noCellIsSoughtAmongAllArrayFormulas() throws Exception {
+        String formulas = numbered(15_000, row -> "<row><c><f t='array' ref='Z" + row + "'/><v>1</v></c></row>");
+        String plain = ("<row>" + "<c/>".repeat(1_000) + "</row>").repeat(100);
+        assertThat(ListSheet.read(workbook(false, formulas + plain)).get(0).lines())
+                .hasSize(15_000);
     }
 
     private static byte[] workbook(boolean from1904, String rows) {

@@ -27,6 +27,7 @@ final class CamtEntries {
     private CamtEntries() {}
 
     static Entry entry(XmlElement entry) throws UnreadableFileException {
+        entry.requireShort("AcctSvcrRef", "NtryDtls/TxDtls/RtrInf/Rsn/Cd", "NtryDtls/TxDtls/RtrInf/Rsn/Prtry");
         boolean isDebit = isDebit(entry);
         Sum amount = sum(entry.required("Amt"), isDebit);
         String status = entry.textAt("Sts/Cd", "Sts/Prtry", "Sts");

@@ -2,9 +2,10 @@ package org.tallystick.application.internal.files;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.tallystick.application.UnreadableFileException;
@@ -20,13 +21,31 @@ public final class CamtReader {
 
     private record Page(BankStatement content, boolean last) {}
 
+    /** What the pages of one statement have in common. */
+    private record StatementKey(String kind, String account, String id) {}
+
+    /** The place of a page in its statement. */
+    private record Paging(int number, boolean last) {
+        static final Paging ONLY_PAGE = new Paging(1, true);
+
+        static Paging of(XmlElement element) throws UnreadableFileException {
+            int number = Math.max(1, CamtEntries.count(element.first("PgNb")));
+            return new Paging(number, !element.textAt("LastPgInd").matches("(?i)false|0|no"));
+        }
+    }
+
     private static final List<MessageKind> KINDS = List.of(
             new MessageKind("BkToCstmrStmt", "Stmt"),
             new MessageKind("BkToCstmrDbtCdtNtfctn", "Ntfctn"),
             new MessageKind("BkToCstmrAcctRpt", "Rpt"));
 
     private final List<SortedMap<Integer, Page>> statements = new ArrayList<>();
-    private final Map<List<String>, SortedMap<Integer, Page>> paged = new HashMap<>();
+
+    /** Sorted, since a file can choose keys that have one hash code. */
+    private final Map<StatementKey, SortedMap<Integer, Page>> paged =
+            new TreeMap<>(Comparator.comparing(StatementKey::kind)
+                    .thenComparing(StatementKey::account)
+                    .thenComparing(StatementKey::id));
 
     private CamtReader() {}
 
@@ -37,10 +56,7 @@ public final class CamtReader {
             XmlElement document = XmlElement.parse(UploadedBytes.label(member.getKey()), member.getValue());
             for (MessageKind kind : KINDS) {
                 for (XmlElement message : document.descendants(kind.root())) {
-                    message.required(kind.statement());
-                    for (XmlElement statement : message.all(kind.statement())) {
-                        reader.add(message, statement);
-                    }
+                    reader.addAll(message, kind);
                 }
             }
         }
@@ -72,17 +88,23 @@ public final class CamtReader {
         return documents;
     }
 
-    private void add(XmlElement message, XmlElement statement) throws UnreadableFileException {
-        XmlElement paging = statement
-                .first("StmtPgntn", "NtfctnPgntn", "RptPgntn")
-                .or(() -> message.first("GrpHdr/MsgPgntn"))
-                .orElse(statement);
-        int number = Math.max(1, CamtEntries.count(paging.first("PgNb")));
-        Page page = new Page(content(statement), !paging.textAt("LastPgInd").matches("(?i)false|0|no"));
+    /** Reads the header once: each search of a message goes through all its statements. */
+    private void addAll(XmlElement message, MessageKind kind) throws UnreadableFileException {
+        message.required(kind.statement());
+        Optional<XmlElement> inHeader = message.first("GrpHdr/MsgPgntn");
+        Paging ofMessage = inHeader.isPresent() ? Paging.of(inHeader.get()) : Paging.ONLY_PAGE;
+        for (XmlElement statement : message.all(kind.statement())) {
+            Optional<XmlElement> own = statement.first("StmtPgntn", "NtfctnPgntn", "RptPgntn");
+            add(statement, own.isPresent() ? Paging.of(own.get()) : ofMessage);
+        }
+    }
 
-        List<String> key = List.of(
+    private void add(XmlElement statement, Paging paging) throws UnreadableFileException {
+        int number = paging.number();
+        Page page = new Page(content(statement), paging.last());
+        StatementKey key = new StatementKey(
                 statement.name(), page.content().account(), page.content().id());
-        boolean standsAlone = number == 1 && page.last();
+        boolean standsAlone = paging.equals(Paging.ONLY_PAGE);
         SortedMap<Integer, Page> pages = standsAlone ? null : paged.get(key);
         if (pages == null || pages.containsKey(number)) {
             pages = new TreeMap<>();

@@ -1,10 +1,11 @@
 package org.tallystick.application.internal.files;
 
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import org.tallystick.application.UnreadableFileException;
 import org.tallystick.application.UnreadableFileException.Problem;
 import org.tallystick.application.bank.PaymentFile.Rejected;
@@ -14,6 +15,11 @@ public final class StatusReportReader {
     private static final String REJECTED = "RJCT";
     private static final String CODE = "StsRsnInf/Rsn/Cd";
     private static final String OWN_CODE = "StsRsnInf/Rsn/Prtry";
+
+    /** Finds repetitions without hash codes, which a file can make equal. */
+    private static final Comparator<Rejected> BY_FIELDS = Comparator.comparing(Rejected::reference)
+            .thenComparing(Rejected::fileId)
+            .thenComparing(Rejected::reason);
 
     private StatusReportReader() {}
 
@@ -35,10 +41,11 @@ public final class StatusReportReader {
     }
 
     /** A batch counts under its own id too, since a bank's portal may give the message another. */
-    private static Set<Rejected> rejections(XmlElement report) throws UnreadableFileException {
+    private static List<Rejected> rejections(XmlElement report) throws UnreadableFileException {
         XmlElement group = report.required("OrgnlGrpInfAndSts");
+        group.requireShort("OrgnlMsgId", CODE, OWN_CODE);
         String fileId = group.required("OrgnlMsgId").text();
-        Set<Rejected> rejections = new LinkedHashSet<>();
+        List<Rejected> rejections = new ArrayList<>();
         String ofFile = reason(report.textsAt(
                 "OrgnlGrpInfAndSts/" + CODE,
                 "OrgnlPmtInfAndSts/" + CODE,
@@ -51,6 +58,7 @@ public final class StatusReportReader {
         }
         String ofGroup = reason(group.textsAt(CODE, OWN_CODE));
         for (XmlElement batch : report.all("OrgnlPmtInfAndSts")) {
+            batch.requireShort(CODE, OWN_CODE, "TxInfAndSts/" + CODE, "TxInfAndSts/" + OWN_CODE);
             if (batch.textAt("PmtInfSts").equals(REJECTED)) {
                 rejections.add(new Rejected(fileId, "", ofFile));
                 batch.textsAt("OrgnlPmtInfId").forEach(id -> rejections.add(new Rejected(id, "", ofFile)));
@@ -67,7 +75,8 @@ public final class StatusReportReader {
                 }
             }
         }
-        return rejections;
+        Set<Rejected> seen = new TreeSet<>(BY_FIELDS);
+        return rejections.stream().filter(seen::add).toList();
     }
 
     /**

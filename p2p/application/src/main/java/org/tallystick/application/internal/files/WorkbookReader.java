@@ -46,6 +46,7 @@ final class WorkbookReader {
     private static final String STRICT_RELATIONS = "http://purl.oclc.org/ooxml/officeDocument/relationships";
     private static final String RELATIONS = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
     private static final Pattern ISO_DATE_CELL = Pattern.compile("(<(?:\\w{1,20}:)?c\\s[^<>]{0,200}?\\bt=.)d(?=[\"'])");
+    private static final Pattern FORMULA_TAG = Pattern.compile("<((?:\\w{1,20}:)?f)\\s[^<>]{0,200}?(/?)>");
 
     /** How a workbook writes a control character, such as the return in an address of two lines. */
     private static final Pattern ESCAPE = Pattern.compile("_x(\\p{XDigit}{4})_");
@@ -61,7 +62,7 @@ final class WorkbookReader {
                     parts.containsKey("content.xml") ? Problem.OPEN_DOCUMENT : Problem.NOT_A_LIST, "");
         }
         WorkbookSurvey survey = new WorkbookSurvey();
-        try (ReadableWorkbook workbook = open(parts, survey)) {
+        try (ReadableWorkbook workbook = open(parts, survey, target.scaled(UploadedBytes.MAX_BYTES))) {
             List<Sheet> sheets = workbook.getSheets().toList();
             for (Sheet sheet : sheets) {
                 readSheet(sheet, workbook.isDate1904(), survey, target);
@@ -72,20 +73,21 @@ final class WorkbookReader {
         }
     }
 
-    private static ReadableWorkbook open(Map<String, byte[]> parts, WorkbookSurvey survey)
+    private static ReadableWorkbook open(Map<String, byte[]> parts, WorkbookSurvey survey, long maxBytes)
             throws IOException, UnreadableFileException {
         ByteArrayOutputStream checked = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(checked)) {
             zip.setLevel(Deflater.NO_COMPRESSION);
             for (Map.Entry<String, byte[]> part : parts.entrySet()) {
                 if (part.getKey().endsWith(".xml") || part.getKey().endsWith(".rels")) {
-                    byte[] content = withoutStrictForms(part.getValue());
+                    byte[] content = withPlainFormulas(withoutStrictForms(part.getValue()));
                     survey.check(part.getKey(), content);
                     zip.putNextEntry(new ZipEntry(part.getKey()));
                     zip.write(content);
                 }
             }
         }
+        survey.requireSheetsWithin(maxBytes);
         return new ReadableWorkbook(
                 new ByteArrayInputStream(checked.toByteArray()), new ReadingOptions(survey.hasStyles(), true));
     }
@@ -94,6 +96,18 @@ final class WorkbookReader {
     private static byte[] withoutStrictForms(byte[] part) {
         String text = new String(part, StandardCharsets.ISO_8859_1).replace(STRICT_RELATIONS, RELATIONS);
         return ISO_DATE_CELL.matcher(text).replaceAll("$1str").getBytes(StandardCharsets.ISO_8859_1);
+    }
+
+    /**
+     * Only the results of formulas matter. The library would rewrite a shared formula for each of its cells, and seek each cell among
+     * all array formulas. It takes an empty formula for none, so each gets a sign.
+     */
+    private static byte[] withPlainFormulas(byte[] part) {
+        String text = new String(part, StandardCharsets.ISO_8859_1);
+        return FORMULA_TAG
+                .matcher(text)
+                .replaceAll(tag -> tag.group(2).isEmpty() ? "<$1>=" : "<$1>=</$1>")
+                .getBytes(StandardCharsets.ISO_8859_1);
     }
 
     /** A cell that is merged downwards gives its text to each of its rows, as a reader of the sheet understands it. */

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.tallystick.application.UnreadableFileException;
+import org.tallystick.application.UnreadableFileException.Problem;
 import org.xml.sax.Attributes;
 import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
@@ -20,16 +21,22 @@ final class WorkbookSurvey extends DefaultHandler {
 
     private static final Pattern RANGE = Pattern.compile("([A-Z]{1,3}\\d{1,7}):[A-Z]{1,3}(\\d{1,7})");
 
-    /** Parsing a number takes time in the square of its length. Excel's own bound for a cell is 32,767. */
+    /** Excel's own bound for a cell. */
     private static final int MAX_VALUE_LENGTH = 32_767;
+
+    /** Parsing a number takes time in the square of its length. Excel writes 17 digits. */
+    private static final int MAX_DIGITS = 1_000;
 
     /** The library reads a whole row at once. This is Excel's own bound. */
     private static final int MAX_CELLS_OF_ROW = 16_384;
 
-    /** Each cell that shares a formula gets a copy of its text. */
+    /** The library keeps the formulas of a whole row. */
     private static final int MAX_FORMULA_LENGTH_OF_ROW = 1 << 20;
 
     private static final int MAX_SHEETS = 100;
+
+    /** All sheets can name one part, which is then read for each. This bounds that, in multiples of the largest file. */
+    private static final int MAX_READINGS = 16;
 
     private final Map<String, String> partOfSheet = new HashMap<>();
     private final Map<String, Map<String, Integer>> mergedByPart = new HashMap<>();
@@ -40,9 +47,12 @@ final class WorkbookSurvey extends DefaultHandler {
     private Optional<String> textResult = Optional.empty();
 
     private int valueLength;
+    private int valueDigits;
+    private int openCells;
     private int openValues; // the library reads a value inside a value as part of it
     private boolean hasStyles;
     private int sheets;
+    private long largestPart;
     private int openRows;
     private int cellsOfRow;
     private int formulasOfRow;
@@ -52,7 +62,15 @@ final class WorkbookSurvey extends DefaultHandler {
 
     void check(String name, byte[] content) throws UnreadableFileException {
         part = name;
+        largestPart = Math.max(largestPart, content.length);
         XmlElement.scan(UploadedBytes.label(name), content, this);
+    }
+
+    /** Call it after all parts, with the size that the file may have. */
+    void requireSheetsWithin(long maxBytes) throws UnreadableFileException {
+        if (sheets * largestPart > MAX_READINGS * maxBytes) {
+            throw new UnreadableFileException(Problem.TOO_LARGE, "");
+        }
     }
 
     boolean hasStyles() {
@@ -74,6 +92,7 @@ final class WorkbookSurvey extends DefaultHandler {
         count(name);
         if (name.equals("v")) {
             valueLength = openValues == 0 ? 0 : valueLength;
+            valueDigits = openValues == 0 ? 0 : valueDigits;
             openValues++;
         }
         hasStyles |= name.equals("styleSheet");
@@ -84,6 +103,12 @@ final class WorkbookSurvey extends DefaultHandler {
                 if (attributes.getLocalName(i).equals("r")
                         && !ADDRESS.matcher(attributes.getValue(i)).matches()) {
                     throw new SAXException("A cell lies outside the sheet");
+                }
+            }
+        } else if (name.equals("f")) {
+            for (int i = 0; i < attributes.getLength(); i++) {
+                if (attributes.getLocalName(i).equals("t")) {
+                    throw new SAXException("A formula has kept its kind, which WorkbookReader takes away");
                 }
             }
         } else if (name.equals("Relationship") && part.endsWith("workbook.xml.rels")) {
@@ -104,7 +129,10 @@ final class WorkbookSurvey extends DefaultHandler {
         switch (element) {
             case "sheet" -> sheets++;
             case "row" -> openRows++;
-            case "c" -> cellsOfRow++;
+            case "c" -> {
+                openCells++;
+                cellsOfRow++;
+            }
             case "f" -> {
                 formulaLength = openFormulas == 0 ? 0 : formulaLength;
                 openFormulas++;
@@ -131,6 +159,7 @@ final class WorkbookSurvey extends DefaultHandler {
                     .add(address));
         }
         switch (name) {
+            case "c" -> openCells--;
             case "v" -> openValues--;
             case "f" -> openFormulas--;
             case "row" -> openRows--;
@@ -143,7 +172,12 @@ final class WorkbookSurvey extends DefaultHandler {
         formulaLength += openFormulas > 0 ? length : 0;
         longestFormula = Math.max(longestFormula, formulaLength);
         valueLength += openValues > 0 ? length : 0;
-        if (valueLength > MAX_VALUE_LENGTH) {
+        if (openCells > 0 && openValues > 0) {
+            for (int i = start; i < start + length; i++) {
+                valueDigits += Character.isDigit(characters[i]) ? 1 : 0;
+            }
+        }
+        if (valueLength > MAX_VALUE_LENGTH || valueDigits > MAX_DIGITS) {
             throw new SAXException("A cell is too long");
         }
     }

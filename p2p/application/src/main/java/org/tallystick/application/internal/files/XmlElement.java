@@ -32,6 +32,9 @@ record XmlElement(String name, String file, int line, String currency, String te
     private static final int MAX_ELEMENTS = 1_000_000;
     private static final String MAX_DEPTH = "64";
 
+    /** Four times what ISO 20022 allows for an id or a code. */
+    private static final int MAX_ID_LENGTH = 140;
+
     /** Gives a nameless element whose only child is the root. */
     static XmlElement parse(String file, byte[] bytes) throws UnreadableFileException {
         TreeBuilder builder = new TreeBuilder(file);
@@ -99,6 +102,17 @@ record XmlElement(String name, String file, int line, String currency, String te
                 .map(XmlElement::text)
                 .filter(found -> !found.isEmpty())
                 .toList();
+    }
+
+    /** Refuses a long id or code, since each transfer below it gets a copy. */
+    void requireShort(String... paths) throws UnreadableFileException {
+        for (String path : paths) {
+            for (XmlElement id : all(path)) {
+                if (id.text.length() > MAX_ID_LENGTH) {
+                    throw id.badValue();
+                }
+            }
+        }
     }
 
     /** The elements of a name at any depth, which looks through envelopes. */

@@ -12,6 +12,9 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.tallystick.application.UnreadableFileException;
@@ -72,5 +75,17 @@ public final class SampleFiles {
         assertThat(refused)
                 .as("some damaged files must reach the code behind the parser")
                 .isLessThan(rounds);
+    }
+
+    /** One of 131,072 texts that have the same hash code. */
+    public static String textWithOneHashCode(int number) {
+        return IntStream.range(0, 17)
+                .mapToObj(bit -> (number >> bit & 1) == 0 ? "Aa" : "BB")
+                .collect(Collectors.joining());
+    }
+
+    /** The pieces with the numbers from 1, one after another. */
+    public static String numbered(int count, IntFunction<String> piece) {
+        return IntStream.rangeClosed(1, count).mapToObj(piece).collect(Collectors.joining());
     }
 }

@@ -3,8 +3,11 @@ package org.tallystick.application.internal.files;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.tallystick.application.internal.files.SampleFiles.assertRefused;
+import static org.tallystick.application.internal.files.SampleFiles.numbered;
+import static org.tallystick.application.internal.files.SampleFiles.textWithOneHashCode;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.tallystick.application.UnreadableFileException;
 import org.tallystick.application.UnreadableFileException.Problem;
 import org.tallystick.application.bank.PaymentFile.Rejected;
@@ -48,5 +51,23 @@ class StatusReportReaderTest {
     @Test
     void anotherMessageIsNotTakenForAReportWithoutRejections() {
         assertRefused(StatusReportReader::read, "<Document/>".getBytes(UTF_8), Problem.OTHER_MESSAGE);
+    }
+
+    @Test
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void referencesWithOneHashCodeSlowNoReading() throws UnreadableFileException {
+        String transfers = numbered(
+                20_000, number -> transfer("RJCT", "<OrgnlInstrId>" + textWithOneHashCode(number) + "</OrgnlInstrId>"));
+        assertThat(StatusReportReader.read(report("", transfers))).hasSize(20_000);
+    }
+
+    @Test
+    void anIdOrReasonThatEachRejectionWouldRepeatIsShort() {
+        String tooLong = "X".repeat(141);
+        byte[] longId =
+                new String(report("", ""), UTF_8).replace("FILE", tooLong).getBytes(UTF_8);
+        byte[] longReason = report("<StsRsnInf><Rsn><Prtry>" + tooLong + "</Prtry></Rsn></StsRsnInf>", "");
+        assertRefused(StatusReportReader::read, longId, Problem.BAD_VALUE);
+        assertRefused(StatusReportReader::read, longReason, Problem.BAD_VALUE);
     }
 }

@@ -51,4 +51,26 @@ class WorkbookSurveyTest {
         assertThat(survey.lastRowsOfMergedCells("full")).isEqualTo(Map.of("A2", 4));
         assertThat(survey.lastRowsOfMergedCells("unknown")).isEmpty();
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"9", "\u0669"})
+    void aCellHasNoNumberThatTakesLongToParse(String digit) throws UnreadableFileException {
+        survey.check(SHEET, ("<r>" + ("<c><v>" + digit.repeat(1_000) + "</v></c>").repeat(2) + "</r>").getBytes(UTF_8));
+        assertTooLarge("<c><c t='str'/><v>0." + digit.repeat(1_000) + "</v></c>");
+    }
+
+    @Test
+    void noFormulaReachesTheLibraryWithItsKind() {
+        assertTooLarge("<f t = 'array'/>");
+        assertTooLarge("<f xmlns:x='urn:x' x:t='shared'/>");
+    }
+
+    @Test
+    void eachSheetMayBeTheLargestPart() throws UnreadableFileException {
+        survey.check(SHEET, ("<a>" + " ".repeat(993) + "</a>").getBytes(UTF_8));
+        survey.check("xl/workbook.xml", ("<sheets>" + "<sheet/>".repeat(17) + "</sheets>").getBytes(UTF_8));
+
+        survey.requireSheetsWithin(1_100);
+        assertRefused(file -> survey.requireSheetsWithin(1_000), new byte[0], Problem.TOO_LARGE);
+    }
 }
