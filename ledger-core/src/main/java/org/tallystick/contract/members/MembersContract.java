@@ -1,7 +1,6 @@
 package org.tallystick.contract.members;
 
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -474,8 +473,8 @@ public final class MembersContract extends QuotaRecords {
                 requireQuorum(next, new RequireQuorum(validators)); // reverts, with the numbers
             }
         }
-        List<NodeId> removed = new ArrayList<>(MembersState.directory(context).nodes());
-        removed.removeAll(next.nodes());
+        Set<NodeId> removed = new TreeSet<>(MembersState.directory(context).nodes());
+        next.nodes().forEach(removed::remove);
         for (Validator validator : context.decidedConfig().validators().validators()) {
             // With another validator down this would stall the ledger, and no block could undo it.
             require(byGovernors(context) || !removed.contains(validator.node()), new NodeOfValidator(validator.name()));
