@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.contract.attachments.AttachmentRecords.Duties;
+import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
 import org.tallystick.contract.attachments.AttachmentsContract;
 
 /**
@@ -113,7 +114,7 @@ final class HolderRound {
             }
             // A stop during a check-in leaves the ledger one generation behind.
             boolean hasLostCheckIns = label.mark().generation() > duties.store().generation() + 1;
-            if ((link.markFirstUse() || hasLostCheckIns) && !files.all().isEmpty()) {
+            if (hasLostCheckIns) {
                 enforcer.reprieve();
             }
             hasComparedMarks = true;
@@ -148,7 +149,13 @@ final class HolderRound {
     /** Once a new transaction is final at this node, so is every order that came into force before it was sent. */
     private CompletableFuture<Void> checkIn(long absence) throws IOException {
         review();
+        // Also without files: this node's Expire would erase those of all other holders.
+        boolean hasHeldBefore = !files.all().isEmpty() || !register.recorded().equals(StoreMark.NONE);
         return checkIns.now(holdsFor).thenCompose(step(accepted -> {
+            // Only now, or a restart of a restored ledger that takes no calls yet would end the wait unseen.
+            if (link.markFirstUse() && hasHeldBefore) {
+                enforcer.reprieve();
+            }
             if (executor.carryOutUpTo(register.duties().totals().turns())) {
                 lease.renew(absence);
             }

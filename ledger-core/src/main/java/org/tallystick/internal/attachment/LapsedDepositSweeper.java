@@ -25,9 +25,6 @@ final class LapsedDepositSweeper {
     private static final Duration TIME_BLOCK_INTERVAL = Duration.ofMinutes(10);
     private static final Duration PAUSE_AFTER_TIME_BLOCK = Duration.ofSeconds(1);
 
-    /** The time that an operator has to notice a restore from the wrong backup. */
-    static final Duration REPRIEVE = Duration.ofHours(1);
-
     /** Bounds a round, so that the next erasure need not wait. */
     private static final int MAX_PAGES_OF_WITHDRAWALS = 50;
 
@@ -40,11 +37,11 @@ final class LapsedDepositSweeper {
     private final SealedFiles files;
     private final UnnamedDeposits unnamed;
     private final CallAllowance timeBlocks;
+    private final Reprieve reprieve;
 
     /** Each with its end. It is kept until then, as a copy can still be under way. The ledger has a row for each, which bounds this. */
     private final Map<Hash, Instant> withdrawn = new HashMap<>();
 
-    private long reprieveEndsAt; // in nanoseconds
     private long withdrawalsRead; // the number of the last one
     private volatile int reprieved; // the files that the last round would otherwise have erased
 
@@ -60,12 +57,12 @@ final class LapsedDepositSweeper {
         this.files = files;
         this.unnamed = unnamed;
         this.timeBlocks = new CallAllowance(TIME_BLOCKS_AT_ONCE, TIME_BLOCK_INTERVAL, runtime::nanoTime);
-        this.reprieveEndsAt = runtime.nanoTime();
+        this.reprieve = new Reprieve(runtime::nanoTime);
     }
 
     /** Erases nothing for an hour: the ledger may have lost the entries of some files, and a later backup may still have them. */
     void reprieve() {
-        reprieveEndsAt = runtime.nanoTime() + REPRIEVE.toNanos();
+        reprieve.grant();
     }
 
     /** Reads all withdrawals again, as the node's chain has been replaced. */
@@ -91,7 +88,7 @@ final class LapsedDepositSweeper {
         long blockTime = link.head().timestamp().toEpochMilli();
         List<Hash> lapsed = new ArrayList<>();
         boolean needsLaterBlock = false;
-        boolean isReprieved = runtime.nanoTime() - reprieveEndsAt < 0;
+        boolean isReprieved = reprieve.lasts();
         for (Hash commitment : unnamed.all()) {
             long validUntil = files.find(commitment).map(SealedFile::validUntil).orElse(0L);
             if (validUntil >= overdueBefore) {

@@ -27,7 +27,7 @@ final class RetentionEnforcer {
     private final HolderLease lease;
     private final ReadingLog log;
     private final Map<String, CallAllowance> foreignExpiries = new HashMap<>(); // by organisation
-    private volatile long reprieveEndsAt; // in nanoseconds
+    private final Reprieve reprieve;
     private volatile List<String> reprieved =
             List.of(); // the organisations whose erasures the last round has held back
     private ChainAnchor history;
@@ -40,12 +40,12 @@ final class RetentionEnforcer {
         this.lease = parts.lease();
         this.log = parts.store().log();
         this.history = new ChainAnchor(link);
-        this.reprieveEndsAt = runtime.nanoTime();
+        this.reprieve = new Reprieve(runtime::nanoTime);
     }
 
     /** Puts no erasure into force for an hour: lost blocks may have had its call-off, a legal hold or a longer term. For any thread. */
     void reprieve() {
-        reprieveEndsAt = runtime.nanoTime() + LapsedDepositSweeper.REPRIEVE.toNanos();
+        reprieve.grant();
     }
 
     /** For any thread. */
@@ -68,7 +68,7 @@ final class RetentionEnforcer {
             reprieve();
         }
         List<String> due = register.dueOrganisations();
-        boolean isReprieved = runtime.nanoTime() - reprieveEndsAt < 0;
+        boolean isReprieved = reprieve.lasts();
         reprieved = isReprieved ? due : List.of();
         return Steps.inSequence(isReprieved ? List.<String>of() : due, this::expire)
                 .thenCompose(step(expired -> anchorPastDays()))

@@ -331,6 +331,55 @@ class AttachmentServiceTest {
     }
 
     @Test
+    void itAlsoWaitsAtAHolderWithoutFilesSinceItsCallErasesThoseOfAllOthers() {
+        link.isStoreUnused = true;
+
+        restartWithAnErasureDue();
+
+        assertThatTheErasureWaitsForAnHour();
+    }
+
+    private void restoreALedgerThatMakesNoBlocks() throws Exception {
+        assertThat(new Offerer().offer(1)).isCompleted();
+        link.isStoreUnused = true;
+        link.isStalled = true;
+        restartWithAnErasureDue();
+    }
+
+    @Test
+    void theHourBeginsOnlyWhenTheRestoredLedgerTakesCalls() throws Exception {
+        restoreALedgerThatMakesNoBlocks();
+        time.pass(Duration.ofMinutes(61));
+
+        link.isStalled = false;
+
+        assertThatTheErasureWaitsForAnHour();
+    }
+
+    @Test
+    void aRestartBeforeThatDoesNotEndTheWait() throws Exception {
+        restoreALedgerThatMakesNoBlocks();
+        link.isStalled = false;
+
+        restartWithAnErasureDue();
+
+        assertThatTheErasureWaitsForAnHour();
+    }
+
+    @Test
+    void theHourOfFilesWithoutAnEntryBeginsOnlyThenToo() throws Exception {
+        loseTheEntryOfAnOldFile();
+        link.isStalled = true;
+        time.pass(Duration.ofMinutes(61));
+
+        link.isStalled = false;
+        time.pass(Duration.ofMinutes(59));
+
+        assertThat(service.usage().count()).isOne();
+        assertThat(service.warnings()).singleElement().asString().contains("1 of", "restore a later backup");
+    }
+
+    @Test
     void anOrdinaryRestartDelaysNoErasure() throws Exception {
         assertThat(new Offerer().offer(1)).isCompleted();
 

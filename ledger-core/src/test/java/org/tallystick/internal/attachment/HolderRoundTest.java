@@ -13,12 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.contract.Deposit.DepositTerms;
 import org.tallystick.contract.attachments.AttachmentRecords.CheckIn;
 import org.tallystick.contract.attachments.AttachmentRecords.Registration;
-import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
-import org.tallystick.testkit.store.InMemoryAttachments;
 
 /** Single rounds, run by hand. */
 class HolderRoundTest {
@@ -29,33 +27,15 @@ class HolderRoundTest {
 
     @BeforeEach
     void assemble() throws IOException {
-        InMemoryAttachments disk = new InMemoryAttachments();
-        HolderOptions options = new HolderOptions(Set.of("archive"), Duration.ofDays(1), Set.of(), List.of());
-        HolderStore store = HolderStore.open(
-                new HolderSetup(disk, disk, ScriptedLink.SELF, SaltSource.SECURE, options),
-                link.note(),
-                StoreLabel.ownerOf(link.chainId(), ScriptedLink.SELF.publicKey()),
-                StoreMark.NONE,
-                files -> false,
-                link::now);
-        HolderRuntime runtime = time.runtime();
-        RegisterClient register = new RegisterClient(link, ScriptedLink.SELF, runtime);
-        parts = new HolderParts(
-                link,
-                runtime,
-                register,
-                new HolderLease(link::isRunning, runtime),
-                new TransferLimiter(runtime),
-                store,
-                new HolderClient(new SealedChannel(link::send, runtime, link.chainId()), runtime));
-        UnnamedDeposits unnamed = new UnnamedDeposits(store.files());
+        parts = ScriptedHolder.assemble(link, time);
+        UnnamedDeposits unnamed = new UnnamedDeposits(parts.files());
         Replicator replicator = new Replicator(parts, new AttachmentCopier(parts));
         round = new HolderRound(
                 parts,
-                options.holdsFor(),
+                Set.of("archive"),
                 new ErasureExecutor(parts, commitment -> false, commitment -> {}),
-                new RegisterScanner(parts, unnamed, replicator, new CustodyAuditor(parts, options.auditInterval())),
-                new LapsedDepositSweeper(link, runtime, register, store.files(), unnamed),
+                new RegisterScanner(parts, unnamed, replicator, new CustodyAuditor(parts, Duration.ofDays(1))),
+                new LapsedDepositSweeper(link, parts.runtime(), parts.register(), parts.files(), unnamed),
                 new RetentionEnforcer(parts));
     }
 

@@ -1,5 +1,6 @@
 package org.tallystick.internal.attachment;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -70,6 +71,9 @@ final class ScriptedLink implements AttachmentLink {
     boolean isInvited = true;
     boolean isStoreUnused = true;
 
+    /** While true, no call becomes final. */
+    boolean isStalled;
+
     /** The organisations with an erasure that is due. */
     List<String> due = List.of();
 
@@ -94,6 +98,11 @@ final class ScriptedLink implements AttachmentLink {
 
     /** Puts an order into force in a new block. */
     ErasureOrder order(Custodian... holders) {
+        return orderFor(Sha256.hash(Bytes.utf8("attachment " + blocksEver)), holders);
+    }
+
+    /** The same for an attachment. */
+    ErasureOrder orderFor(Hash commitment, Custodian... holders) {
         addBlock();
         long turn = orders.size() + 1L;
         BlockRef block = head();
@@ -107,7 +116,7 @@ final class ScriptedLink implements AttachmentLink {
                 block.hash(),
                 block.height(),
                 NOW,
-                List.of(block.hash()),
+                List.of(commitment),
                 List.of(holders)));
         return orders.get(orders.size() - 1);
     }
@@ -150,6 +159,9 @@ final class ScriptedLink implements AttachmentLink {
 
     @Override
     public CompletableFuture<Void> call(Signer sender, Call<?> call, Duration validFor) {
+        if (isStalled) {
+            return CompletableFuture.failedFuture(new IOException("the call has expired"));
+        }
         calls.add(call);
         addBlock();
         if (call instanceof CheckIn checkIn) {
