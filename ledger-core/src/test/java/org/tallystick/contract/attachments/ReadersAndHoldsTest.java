@@ -14,6 +14,7 @@ import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.Deposit.DepositTerms;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.access.AccessContract.MissingRole;
+import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.approvals.ApprovalsContract.Office;
 import org.tallystick.contract.approvals.ApprovalsContract.Run;
 import org.tallystick.contract.attachments.AttachmentRecords.AllowReading;
@@ -29,6 +30,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.attachments.AttachmentRecords.SetHold;
 import org.tallystick.contract.attachments.AttachmentRecords.UnderLegalHold;
+import org.tallystick.contract.members.MembersContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
@@ -181,5 +183,21 @@ class ReadersAndHoldsTest extends RegisterBench {
 
         assertOvertaken(parent, allowing);
         assertOvertaken(parent, naming);
+    }
+
+    @Test
+    void whileApprovalsAreStoppedOnlyAnAccountThatIsNoOfficeCallsOff() throws ContractRevert {
+        ApprovalsContract.Office office = new ApprovalsContract.Office("privacy", "town");
+        decide(
+                new MembersContract.AdmitAccount("town", office.account()),
+                role(AttachmentsContract.CONTROLLER, office.account(), "town"));
+        long order = erase(register(BILLS));
+        ApprovalsContract.Run callOff = bench.approve(office, new AttachmentRecords.CallOff(order));
+        decide(new AccessContract.Stop(
+                new AccessContract.Veto("approvals", ""),
+                new AccessContract.Halt("", "leak", bench.now().plus(PERIOD))));
+
+        assertReverts(AccessContract.Stopped.class, officer, callOff);
+        bench.call(court, new AttachmentRecords.CallOff(order));
     }
 }
