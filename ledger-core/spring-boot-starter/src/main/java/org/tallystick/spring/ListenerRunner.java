@@ -20,6 +20,7 @@ import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Event;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerException;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.SafeText;
 import org.tallystick.node.SettingException;
@@ -275,7 +276,7 @@ final class ListenerRunner implements Runnable {
             for (ContractEvent event : receipt.events()) {
                 Position at = new Position(block.height(), index++, Optional.of(block.hash()));
                 if (isWanted(event) && !at.isBefore(from)) {
-                    Event typed = codec.event(event);
+                    Event typed = agreedCodec().event(event);
                     Object argument = wantsFinalEvent ? new FinalEvent<>(typed, at, receipt) : typed;
                     Cursor next = new Cursor(at.next(), block.timestamp(), Optional.empty());
                     if (!advance(next, () -> method.invoke(argument))) {
@@ -286,6 +287,15 @@ final class ListenerRunner implements Runnable {
             }
         }
         return true;
+    }
+
+    /** Asked for each event: since the start, the ledger may have got a release that gives the event's name another meaning. */
+    private ContractCodec agreedCodec() {
+        try {
+            return ledger.state().codec(type);
+        } catch (LedgerException e) {
+            throw new ListenerException(e.getMessage());
+        }
     }
 
     private boolean isWanted(ContractEvent event) {
