@@ -29,7 +29,7 @@ const LABEL_HASHES = new Map([
   ['bridge', 'e8ea49a033da89db43ec6f204637f862911e0c8f85abee45918ae98cffbc2035'],
   ['fees', '54d4e5fa8589156e415948067a17fa83b4d408d9ae18abdfff87fc48d24e5454'],
   ['governance', 'e6b2faa11a7fe36b4b28f34022e4a6b57f2dc858cdf3e9ee606e3610213bd3ad'],
-  ['members', '915c14f022da55002358e6ef296c70cf8a9af00e34846d785ce9bf7e48690eb7'],
+  ['members', '31a8038a860ca5eecdced6754db4ddb4d5a84f3775bbd2e049e5d6dc13cf2eb9'],
   ['registry', '2420fbe0e8db9ed9e26a0aa40d9dc6acea817f92d959d111510bfc115bad168e'],
   ['staking', 'fa5d1774ff83a80784d327adccc7fa8c063ce1eb0b41dc3f2128027f8f6a38c4'],
   ['token', 'fb22a291fc02dd55b4918392b6af039321d2d708ddbf296b543f280719a50411'],
