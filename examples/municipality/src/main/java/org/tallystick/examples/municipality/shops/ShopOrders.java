@@ -14,6 +14,8 @@ import org.tallystick.application.Orders.Step;
 import org.tallystick.application.WriteRequest;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.members.QuotaRecords.Quota;
+import org.tallystick.contract.members.QuotaRecords.SetAccountQuota;
 import org.tallystick.contracts.entitlement.SchemeRecords.AdmissionOf;
 import org.tallystick.contracts.entitlement.SchemeRecords.Admit;
 import org.tallystick.contracts.entitlement.SchemeRecords.Dismiss;
@@ -32,6 +34,9 @@ import org.tallystick.model.AccountId;
 
 /** Prepares the orders on shops. */
 final class ShopOrders {
+    /** What one shop may take of the town's quota. Without it a shop could halt all payments, and the order that removes it. */
+    static final Quota QUOTA = new Quota(32L << 20, 1L << 30);
+
     private final Town town;
     private final Screening screening;
     private final OrderKind admitting;
@@ -75,7 +80,8 @@ final class ShopOrders {
                 ? Step.of(town.dossiers().whileCurrent(shop))
                 : town.dossiers()
                         .adoption(shop)
-                        .and(new MembersContract.AdmitAccount(town.id().name(), wish.shop()));
+                        .and(new MembersContract.AdmitAccount(town.id().name(), wish.shop()))
+                        .and(new SetAccountQuota(town.id().name(), Optional.of(wish.shop()), Optional.of(QUOTA)));
         for (Scheme scheme : new LinkedHashSet<>(wish.schemes())) {
             SchemeView view = town.schemes().get(scheme);
             Operation.require(!view.hasEnded(), "SchemeEnded");
@@ -114,7 +120,7 @@ final class ShopOrders {
         return town.kit().query(new MembersContract.OrganisationOf(shop));
     }
 
-    /** A suspended shop also loses its account, with which it could still use up the town's quota. */
+    /** A suspended shop also loses its account, with which it could still spend of the town's quota. */
     Draft dismiss(DismissShop wish, WriteRequest request) {
         Scheme scheme = town.schemes().get(wish.scheme()).scheme();
         Operation.require(town.kit().query(new AdmissionOf(scheme, wish.shop())).admitted(), "NothingToDo");

@@ -14,6 +14,10 @@ import org.tallystick.contract.Signed;
 import org.tallystick.contract.members.MembersContract.ChooseOrganisation;
 import org.tallystick.contract.members.MembersContract.OrganisationChoice;
 import org.tallystick.contract.members.MembersContract.OrganisationOf;
+import org.tallystick.contract.members.QuotaRecords.Quota;
+import org.tallystick.contract.members.QuotaRecords.QuotaOf;
+import org.tallystick.contract.members.QuotaRecords.QuotaUse;
+import org.tallystick.contract.members.QuotaRecords.SetAccountQuota;
 import org.tallystick.contracts.entitlement.SchemeRecords.AdmissionOf;
 import org.tallystick.contracts.entitlement.SchemeRecords.Join;
 import org.tallystick.contracts.entitlement.SchemeRecords.Leave;
@@ -86,6 +90,13 @@ class ShopOrdersTest {
                 .toList();
     }
 
+    private Optional<Quota> limitOf(AccountId account) {
+        return town.query(new QuotaOf(account)).stream()
+                .filter(use -> use.payer().account().isPresent())
+                .map(QuotaUse::quota)
+                .findFirst();
+    }
+
     private AdmitShop succession(ShopDetails details) {
         AccountId successor = town.account("new code");
         town.call(successor, new RegisterShop(details, Optional.empty()));
@@ -150,6 +161,36 @@ class ShopOrdersTest {
 
         town.carryOut(new ReinstateShop(shop));
         town.send(shop, new Join(toys));
+    }
+
+    @Test
+    void aShopTakesOnlyALimitedPartOfTheTownsQuotaAlsoAfterItsReturn() {
+        assertThat(limitOf(shop)).contains(ShopOrders.QUOTA);
+
+        town.officer(new SuspendShop(shop));
+        town.carryOut(new DismissShop(shop, scheme));
+        town.carryOut(new ReinstateShop(shop));
+
+        assertThat(limitOf(shop)).contains(ShopOrders.QUOTA);
+    }
+
+    @Test
+    void aSuccessorHasTheLimitToo() {
+        AdmitShop succession = succession(DETAILS);
+
+        town.carryOut(succession);
+
+        assertThat(limitOf(succession.shop())).contains(ShopOrders.QUOTA);
+    }
+
+    @Test
+    void aFurtherAdmissionKeepsALimitThatTheGovernorsHaveRaised() {
+        Optional<Quota> raised = Optional.of(new Quota(1L << 30, 2L << 30));
+        town.ledger().decide(List.of(new SetAccountQuota(town.town().id().name(), Optional.of(shop), raised)));
+
+        town.carryOut(admission(shop, toysOnly()));
+
+        assertThat(limitOf(shop)).isEqualTo(raised);
     }
 
     @Test
