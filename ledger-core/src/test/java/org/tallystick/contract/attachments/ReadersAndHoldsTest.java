@@ -192,6 +192,7 @@ class ReadersAndHoldsTest extends RegisterBench {
                 new MembersContract.AdmitAccount("town", office.account()),
                 role(AttachmentsContract.CONTROLLER, office.account(), "town"));
         long order = erase(register(BILLS));
+        long other = erase(register(BILLS));
         ApprovalsContract.Run callOff = bench.approve(office, new AttachmentRecords.CallOff(order));
         decide(new AccessContract.Stop(
                 new AccessContract.Veto("approvals", ""),
@@ -199,5 +200,6 @@ class ReadersAndHoldsTest extends RegisterBench {
 
         assertReverts(AccessContract.Stopped.class, officer, callOff);
         bench.call(court, new AttachmentRecords.CallOff(order));
+        decide(new AttachmentRecords.CallOff(other));
     }
 }
