@@ -87,6 +87,10 @@ class RunATownIT {
         List<List<GuideBlock>> guide = TownGuide.parts();
 
         follow(guide.get(0));
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(
+                                command(List.of("-d", home(TOWN).toString(), "query", "members", "AllQuotas", "--json")))
+                        .contains("\"bytesPerMinute\":\"8388608\""));
         ApplicationClient first = staff(TOWN, "Ada");
         ApplicationClient second = staff(TOWN, "Bo");
         Hash before = startScheme(first, second, "Voor");
@@ -183,7 +187,7 @@ class RunATownIT {
         List<String> words = new ArrayList<>(List.of("-d", home(organisation).toString()));
         Stream.of(line.split(" "))
                 .skip(1)
-                .map(word -> word.contains(".") ? directory.resolve(word).toString() : learned.getOrDefault(word, word))
+                .map(word -> isFile(word) ? directory.resolve(word).toString() : learned.getOrDefault(word, word))
                 .forEach(words::add);
         switch (words.get(2)) {
             case "init" -> initialise(organisation, words);
@@ -197,6 +201,10 @@ class RunATownIT {
             case "vote" -> await().atMost(PATIENCE).pollDelay(Duration.ZERO).untilAsserted(() -> command(words));
             default -> command(words);
         }
+    }
+
+    private static boolean isFile(String word) {
+        return word.contains(".") && !word.contains("=");
     }
 
     private static String command(List<String> words, String... more) {
