@@ -126,6 +126,14 @@ test('a rejection is certain at the first attempt, and indeterminate after it', 
   assert.equal((await client.submit(transaction)).id, transaction.id);
 });
 
+test('a call that expires while the gateway is busy says why it had to wait', async (context) => {
+  const { client } = await clientWith(context, problem(503, 'BUSY'), problem(503, 'BUSY'), problem(422, 'EXPIRED'));
+  const { reason, message, cause } = await client.call('token', 'Issue', ISSUE).catch((error) => error);
+  assert.equal(reason, 'INDETERMINATE');
+  assert.match(message, /final: EXPIRED; before that: BUSY$/);
+  assert.equal(cause.reason, 'EXPIRED');
+});
+
 test('a browser may repeat a POST unnoticed, so there only the rejection of a check is certain', async (context) => {
   Reflect.set(globalThis, 'location', new URL(URL_OF_GATEWAY));
   context.after(() => Reflect.deleteProperty(globalThis, 'location'));

@@ -182,7 +182,9 @@ export async function submitUntilFinal(connection, transaction, { isNew }) {
   const deadline = Date.now() + SUBMIT_PATIENCE_MILLIS;
   let isFirstAttempt = isNew;
   /** @type {LedgerError | undefined} */
-  let cause;
+  let delay;
+  /** @type {LedgerError | undefined} */
+  let rejection;
   while (Date.now() < deadline) {
     try {
       const final = await sendOnce(connection, transaction);
@@ -190,20 +192,23 @@ export async function submitUntilFinal(connection, transaction, { isNew }) {
         return final;
       }
     } catch (error) {
-      cause = /** @type {LedgerError} */ (error);
-      const isFinal = Boolean(cause.id);
-      const isRejection = !isTransient(cause);
+      const problem = /** @type {LedgerError} */ (error);
+      const isFinal = Boolean(problem.id);
+      const isRejection = !isTransient(problem);
       if (isFinal || (isRejection && isFirstAttempt)) {
-        throw cause;
+        throw problem;
       }
       if (isRejection) {
+        rejection = problem;
         break;
       }
+      delay = problem;
     }
     isFirstAttempt = false;
     await pause(SUBMIT_RETRY_MILLIS);
   }
   const { id } = transaction;
-  const message = `it is not known whether transaction ${id} is final: ${cause?.message ?? 'it is pending'}`;
-  throw new LedgerError('INDETERMINATE', message, { id, transaction, cause });
+  const causes = [rejection, delay].flatMap((problem) => (problem ? [problem.message] : [])).join('; before that: ');
+  const message = `it is not known whether transaction ${id} is final: ${causes || 'it is pending'}`;
+  throw new LedgerError('INDETERMINATE', message, { id, transaction, cause: rejection ?? delay });
 }
