@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.tallystick.projection.Town.MUNICIPALITY;
 
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Response;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,6 +94,28 @@ class QuotaPageIT extends InBrowser {
             inspect(dutch, "quotas-nl");
             english.context().close();
             dutch.context().close();
+        }
+        assertThat(errors).isEmpty();
+    }
+
+    @Test
+    void aCallBeyondTheLimitOfAMinuteIsToldToSlowDown() throws IOException {
+        try (Ledger ledger =
+                Town.node(directory).genesis(closedNetwork()).service(gateway).open()) {
+            Quota slow = new Quota(1 << 20, 1 << 20, Optional.of(1L));
+            Proposal limit = ledger.governance().proposal(new SetQuota("Assen", Optional.of(slow)));
+            Town.call(ledger, new GovernanceContract.Propose(limit));
+            Town.call(ledger, new TokenContract.Issue("EUR", Town.id(MUNICIPALITY), Amount.of(1)));
+
+            Page page = nodes("en", 1_280);
+            Response refusal = page.waitForResponse(
+                    "**/v1/transactions",
+                    () -> page.evaluate(
+                            "to => void (" + ISSUE + ")(to)",
+                            Town.id(MUNICIPALITY).toString()));
+            assertThat(refusal.status()).isEqualTo(503);
+            assertThat(refusal.text()).contains("BUSY", "1 bytes a minute");
+            page.context().close();
         }
         assertThat(errors).isEmpty();
     }

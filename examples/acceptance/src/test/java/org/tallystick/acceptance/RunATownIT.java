@@ -88,8 +88,8 @@ class RunATownIT {
 
         follow(guide.get(0));
         await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(
-                                command(List.of("-d", home(TOWN).toString(), "query", "members", "AllQuotas", "--json")))
+                .untilAsserted(() -> assertThat(command(
+                                List.of("-d", home(TOWN).toString(), "query", "members", "AllQuotas", "--json")))
                         .contains("\"bytesPerMinute\":\"8388608\""));
         ApplicationClient first = staff(TOWN, "Ada");
         ApplicationClient second = staff(TOWN, "Bo");
