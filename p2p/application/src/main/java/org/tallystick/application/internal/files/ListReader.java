@@ -70,6 +70,7 @@ public final class ListReader {
         List<String> cleaned = cells.stream().map(ListReader::clean).toList();
         if (!cleaned.stream().allMatch(String::isEmpty)) {
             lineCount++;
+            requireRoom(number, 0);
             lines.add(new Line(number, hidden, cleaned));
         }
     }

@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -43,6 +44,12 @@ final class WorkbookReader {
     private static final BigDecimal MAX_TIME_DAYS = BigDecimal.valueOf(1_000_000);
     private static final int MAX_FORMAT_LENGTH = 255;
 
+    /** For each row the library allocates a list as long as the widest row before it. This bounds those of a sheet together. */
+    private static final long MAX_ALLOCATED_CELLS = 1L << 30;
+
+    /** The byte order mark of UTF-8, read as Latin-1, and the declaration. */
+    private static final Pattern PROLOG = Pattern.compile("^(?:\u00ef\u00bb\u00bf)?\\s*+(?:<\\?xml\\s[^>]*+>)?");
+
     private static final String STRICT_RELATIONS = "http://purl.oclc.org/ooxml/officeDocument/relationships";
     private static final String RELATIONS = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
     private static final Pattern ISO_DATE_CELL = Pattern.compile("(<(?:\\w{1,20}:)?c\\s[^<>]{0,200}?\\bt=.)d(?=[\"'])");
@@ -80,7 +87,7 @@ final class WorkbookReader {
             zip.setLevel(Deflater.NO_COMPRESSION);
             for (Map.Entry<String, byte[]> part : parts.entrySet()) {
                 if (part.getKey().endsWith(".xml") || part.getKey().endsWith(".rels")) {
-                    byte[] content = withPlainFormulas(withoutStrictForms(part.getValue()));
+                    byte[] content = withPlainFormulas(withoutStrictForms(withOwnDeclaration(part.getValue())));
                     survey.check(part.getKey(), content);
                     zip.putNextEntry(new ZipEntry(part.getKey()));
                     zip.write(content);
@@ -90,6 +97,16 @@ final class WorkbookReader {
         survey.requireSheetsWithin(maxBytes);
         return new ReadableWorkbook(
                 new ByteArrayInputStream(checked.toByteArray()), new ReadingOptions(survey.hasStyles(), true));
+    }
+
+    /** The survey and the library have different parsers. With an encoding that the file chooses, they could see different cells. */
+    private static byte[] withOwnDeclaration(byte[] part) {
+        boolean isUtf16 = UploadedBytes.startsWith(part, 0xff, 0xfe) || UploadedBytes.startsWith(part, 0xfe, 0xff);
+        byte[] bytes = isUtf16 ? new String(part, StandardCharsets.UTF_16).getBytes(StandardCharsets.UTF_8) : part;
+        Charset encoding = UploadedBytes.utf8(bytes).isPresent() ? StandardCharsets.UTF_8 : UploadedBytes.WINDOWS_1252;
+        return PROLOG.matcher(new String(bytes, StandardCharsets.ISO_8859_1))
+                .replaceFirst("<?xml version='1.0' encoding='" + encoding.name() + "'?>")
+                .getBytes(StandardCharsets.ISO_8859_1);
     }
 
     /** The library knows neither the namespace of "Strict Open XML" nor cells with ISO dates, which become text. */
@@ -119,10 +136,17 @@ final class WorkbookReader {
         SortedMap<Integer, Merged> merged = new TreeMap<>();
         try (Stream<Row> rows = sheet.openStream()) {
             int previous = 0;
+            int widest = 0;
+            long allocated = 0;
             for (Iterator<Row> each = rows.iterator(); each.hasNext(); ) {
                 Row row = each.next();
                 int number = Math.max(previous + 1, row.getRowNum());
                 previous = number;
+                widest = Math.max(widest, row.getCellCount());
+                allocated += widest;
+                if (allocated > target.scaled(MAX_ALLOCATED_CELLS)) {
+                    throw new UnreadableFileException(Problem.TOO_LARGE, ":" + number);
+                }
                 merged.values().removeIf(above -> above.lastRow() < number);
                 int width = Math.max(row.getCellCount(), merged.isEmpty() ? 0 : merged.lastKey() + 1);
                 List<String> cells = new ArrayList<>();
@@ -130,10 +154,11 @@ final class WorkbookReader {
                 for (int column = 0; column < width; column++) {
                     Cell cell = column < row.getCellCount() ? row.getCell(column) : null;
                     String address = cell == null ? "" : cell.getAddress().toString();
-                    String own = cell == null || emptyTexts.contains(address) ? "" : text(cell, from1904);
+                    boolean isCovered = merged.containsKey(column); // then no line would count its own text
+                    String own = cell == null || isCovered || emptyTexts.contains(address) ? "" : text(cell, from1904);
                     characters += own.length(); // each cell can have its own copy of one long text
                     target.requireRoom(number, characters);
-                    cells.add(merged.containsKey(column) ? merged.get(column).text() : own);
+                    cells.add(isCovered ? merged.get(column).text() : own);
                     if (lastRows.containsKey(address)) {
                         merged.put(column, new Merged(cells.get(column), lastRows.get(address)));
                     }

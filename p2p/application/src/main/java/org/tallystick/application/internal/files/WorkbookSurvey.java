@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.tallystick.application.UnreadableFileException;
@@ -26,6 +27,9 @@ final class WorkbookSurvey extends DefaultHandler {
 
     /** Parsing a number takes time in the square of its length. Excel writes 17 digits. */
     private static final int MAX_DIGITS = 1_000;
+
+    /** The library parses the id of a format for each cell that has it. */
+    private static final int MAX_FORMAT_ID_LENGTH = 10;
 
     /** The library reads a whole row at once. This is Excel's own bound. */
     private static final int MAX_CELLS_OF_ROW = 16_384;
@@ -99,18 +103,14 @@ final class WorkbookSurvey extends DefaultHandler {
         if (name.equals("c")) {
             boolean isText = Objects.equals(attributes.getValue("t"), "str");
             textResult = Optional.ofNullable(attributes.getValue("r")).filter(address -> isText);
-            for (int i = 0; i < attributes.getLength(); i++) {
-                if (attributes.getLocalName(i).equals("r")
-                        && !ADDRESS.matcher(attributes.getValue(i)).matches()) {
-                    throw new SAXException("A cell lies outside the sheet");
-                }
+            if (hasAttribute(attributes, "r", ADDRESS.asMatchPredicate().negate())) {
+                throw new SAXException("A cell lies outside the sheet");
             }
-        } else if (name.equals("f")) {
-            for (int i = 0; i < attributes.getLength(); i++) {
-                if (attributes.getLocalName(i).equals("t")) {
-                    throw new SAXException("A formula has kept its kind, which WorkbookReader takes away");
-                }
-            }
+        } else if (name.equals("f") && hasAttribute(attributes, "t", kind -> true)) {
+            throw new SAXException("A formula has kept its kind, which WorkbookReader takes away");
+        } else if (name.equals("xf")
+                && hasAttribute(attributes, "numFmtId", id -> id.length() > MAX_FORMAT_ID_LENGTH)) {
+            throw new SAXException("The id of a format is too long");
         } else if (name.equals("Relationship") && part.endsWith("workbook.xml.rels")) {
             String target = Objects.toString(attributes.getValue("Target"), "");
             partOfSheet.put(attributes.getValue("Id"), target.startsWith("/") ? target.substring(1) : "xl/" + target);
@@ -122,6 +122,16 @@ final class WorkbookSurvey extends DefaultHandler {
                         .put(range.group(1), Integer.valueOf(range.group(2)));
             }
         }
+    }
+
+    /** With any prefix, as the library finds an attribute. */
+    private static boolean hasAttribute(Attributes attributes, String name, Predicate<String> value) {
+        for (int i = 0; i < attributes.getLength(); i++) {
+            if (attributes.getLocalName(i).equals(name) && value.test(attributes.getValue(i))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Counts what the library would keep in memory before its caller sees any of it. */

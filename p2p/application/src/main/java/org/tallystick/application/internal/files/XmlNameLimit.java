@@ -7,12 +7,19 @@ import org.xml.sax.SAXException;
 import org.xml.sax.XMLReader;
 import org.xml.sax.helpers.XMLFilterImpl;
 
-/** Ends a document with too many different names. A parser keeps each name in a table, at many times its length. */
+/**
+ * Ends a document with too many different names, or too many namespaces at once. A parser keeps each name in a table, at many times
+ * its length, and searches the declared namespaces for each element.
+ */
 final class XmlNameLimit extends XMLFilterImpl {
     /** Bank files and the parts of workbooks have a few hundred. */
     static final int MAX_NAMES = 5_000;
 
+    /** They have a few dozen. A prefix counts as often as the open elements declare it. */
+    private static final int MAX_OPEN_NAMESPACES = 256;
+
     private final Set<String> names = new HashSet<>();
+    private int openNamespaces;
 
     XmlNameLimit(XMLReader parser) {
         super(parser);
@@ -31,7 +38,16 @@ final class XmlNameLimit extends XMLFilterImpl {
     public void startPrefixMapping(String prefix, String uri) throws SAXException {
         count(prefix);
         count(uri);
+        if (++openNamespaces > MAX_OPEN_NAMESPACES) {
+            throw new SAXException("Too many namespaces");
+        }
         super.startPrefixMapping(prefix, uri);
+    }
+
+    @Override
+    public void endPrefixMapping(String prefix) throws SAXException {
+        openNamespaces--;
+        super.endPrefixMapping(prefix);
     }
 
     @Override

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.application.UnreadableFileException;
@@ -30,5 +31,15 @@ class XmlNameLimitTest {
                 .isInstanceOfSatisfying(
                         UnreadableFileException.class,
                         refusal -> assertThat(refusal.problem()).isEqualTo(Problem.TOO_LARGE));
+    }
+
+    @Test
+    void fewNamespacesAreDeclaredAtOnceThoughTheirNamesRepeat() throws UnreadableFileException {
+        String half = "<a" + SampleFiles.numbered(128, number -> " xmlns:p" + number + "='urn:x'") + ">";
+        SampleFiles.FileUse scan = file -> XmlElement.scan("part.xml", file, new DefaultHandler());
+
+        scan.accept(("<root>" + (half + half + "</a></a>").repeat(2) + "</root>").getBytes(UTF_8));
+        SampleFiles.assertRefused(
+                scan, (half + half + "<a xmlns='urn:x'/></a></a>").getBytes(UTF_8), Problem.TOO_LARGE);
     }
 }
