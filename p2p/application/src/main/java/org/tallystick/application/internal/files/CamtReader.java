@@ -34,6 +34,22 @@ public final class CamtReader {
         }
     }
 
+    /** The statements with one key. An archive can hold a download twice, and a bank can use an id again. */
+    private record Namesakes(List<SortedMap<Integer, Page>> statements, Map<Integer, Integer> countsByPage) {
+        Namesakes() {
+            this(new ArrayList<>(), new TreeMap<>());
+        }
+
+        /** The first statement that lacks a page with this number; a new one if none does. */
+        SortedMap<Integer, Page> nextFor(int number) {
+            int earlier = countsByPage.merge(number, 1, Integer::sum) - 1;
+            if (earlier == statements.size()) {
+                statements.add(new TreeMap<>());
+            }
+            return statements.get(earlier);
+        }
+    }
+
     private static final List<MessageKind> KINDS = List.of(
             new MessageKind("BkToCstmrStmt", "Stmt"),
             new MessageKind("BkToCstmrDbtCdtNtfctn", "Ntfctn"),
@@ -42,10 +58,9 @@ public final class CamtReader {
     private final List<SortedMap<Integer, Page>> statements = new ArrayList<>();
 
     /** Sorted, since a file can choose keys that have one hash code. */
-    private final Map<StatementKey, SortedMap<Integer, Page>> paged =
-            new TreeMap<>(Comparator.comparing(StatementKey::kind)
-                    .thenComparing(StatementKey::account)
-                    .thenComparing(StatementKey::id));
+    private final Map<StatementKey, Namesakes> paged = new TreeMap<>(Comparator.comparing(StatementKey::kind)
+            .thenComparing(StatementKey::account)
+            .thenComparing(StatementKey::id));
 
     private CamtReader() {}
 
@@ -104,14 +119,11 @@ public final class CamtReader {
         Page page = new Page(content(statement), paging.last());
         StatementKey key = new StatementKey(
                 statement.name(), page.content().account(), page.content().id());
-        boolean standsAlone = paging.equals(Paging.ONLY_PAGE);
-        SortedMap<Integer, Page> pages = standsAlone ? null : paged.get(key);
-        if (pages == null || pages.containsKey(number)) {
-            pages = new TreeMap<>();
+        SortedMap<Integer, Page> pages = paging.equals(Paging.ONLY_PAGE)
+                ? new TreeMap<>()
+                : paged.computeIfAbsent(key, first -> new Namesakes()).nextFor(number);
+        if (pages.isEmpty()) {
             statements.add(pages);
-            if (!standsAlone) {
-                paged.putIfAbsent(key, pages);
-            }
         }
         pages.put(number, page);
     }
