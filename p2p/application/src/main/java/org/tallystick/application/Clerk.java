@@ -66,7 +66,8 @@ public interface Clerk {
 
     /**
      * Files the next versions of different dossiers that are not guarded, many at once. All are checked before any is stored. They
-     * take several transactions, so after a failure some may be filed.
+     * take several transactions, so after a failure some may be filed. A unique value moves only between edits of one transaction:
+     * the first 16, the next 16, and so on. Otherwise it is {@code AlreadyInUse}.
      *
      * @return in the order of the edits
      */

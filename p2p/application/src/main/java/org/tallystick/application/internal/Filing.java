@@ -171,11 +171,11 @@ final class Filing {
 
     /** Refuses a value that another dossier has. Staff may take it from a draft; the calls that discard these are returned. */
     private List<Call<?>> displacedDrafts(Filer filer, List<Checked> checked, Map<String, String> uniqueTerms) {
-        Set<Hash> edited = checked.stream().map(one -> one.edit().id()).collect(Collectors.toSet());
+        Map<String, Set<Hash>> givers = giversByTerm(checked);
         boolean isStaff = filer.entered().isPresent() && filer.outsider().isEmpty();
         Set<Call<?>> discards = new LinkedHashSet<>();
         for (TermRow row : store.searchable().rows(List.copyOf(uniqueTerms.keySet()))) {
-            Optional<VersionStatus> other = edited.contains(row.dossier())
+            Optional<VersionStatus> other = givers.get(row.term()).contains(row.dossier())
                     ? Optional.empty()
                     : store.reader()
                             .status(store.idOf(row.dossier()), row.version())
@@ -189,6 +189,20 @@ final class Filing {
             }
         }
         return List.copyOf(discards);
+    }
+
+    /**
+     * The dossiers from which each unique value may be taken: those that change together with its taker. Versions do so only within one
+     * transaction, since another can revert. Drafts do so in the step that adopts them.
+     */
+    private static Map<String, Set<Hash>> giversByTerm(List<Checked> checked) {
+        int together = checked.get(0).shelf().isGuarded() ? checked.size() : VERSIONS_PER_TRANSACTION;
+        Map<String, Set<Hash>> givers = new HashMap<>();
+        for (List<Checked> group : Chunks.of(checked, together)) {
+            Set<Hash> dossiers = group.stream().map(one -> one.edit().id()).collect(Collectors.toSet());
+            group.forEach(one -> one.uniqueTerms().keySet().forEach(term -> givers.put(term, dossiers)));
+        }
+        return givers;
     }
 
     private <T extends Record> Version<T> filed(Edit<T> edit, int number) {

@@ -3,11 +3,14 @@ package org.tallystick.application.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -17,7 +20,9 @@ import org.tallystick.application.Access;
 import org.tallystick.application.Application;
 import org.tallystick.application.ApplicationClient;
 import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Dossiers.Index;
 import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.KitFixture;
 import org.tallystick.application.KitOperations.ShowOrder;
 import org.tallystick.application.Operation;
@@ -41,7 +46,16 @@ class WaitingOrdersTest {
     private ApplicationClient anna;
     private ApplicationClient bram;
 
+    private static final Index<Bed> BY_NUMBER = Index.unique(Bed.class, "number", bed -> List.of(bed.number()));
+
     record Patient(String name) {}
+
+    record Bed(long number) {}
+
+    record PlaceBed(long number) implements Write<Hash> {}
+
+    /** Gives a bed's number to a new one. The edit that frees it comes last, after those of some spare beds. */
+    record ReplaceBed(Hash id, int spares) implements Write<Void> {}
 
     record AdmitPatient() implements Write<Hash> {}
 
@@ -60,7 +74,14 @@ class WaitingOrdersTest {
             kit = (RunningKit) ward.kit();
             Access officer = Access.staff("officer");
             ward.keep(Kind.of(Patient.class));
+            ward.keep(Kind.of(Bed.class).with(BY_NUMBER));
             ward.order(erasing);
+            ward.write(
+                    PlaceBed.class,
+                    officer,
+                    (write, request) ->
+                            request.file(Edit.create(new Bed(write.number()))).id());
+            ward.act(ReplaceBed.class, officer, (write, request) -> request.fileAll(replacement(write)));
             ward.oversight("officer", "auditor");
             ward.write(
                     AdmitPatient.class,
@@ -77,6 +98,15 @@ class WaitingOrdersTest {
                     officer,
                     (write, request) -> request.prepare(erasing, kit.dossiers().erasure(List.of(write.id()))));
         }
+    }
+
+    private List<Edit<Bed>> replacement(ReplaceBed write) {
+        Version<Bed> old = kit.dossiers().get(write.id(), Bed.class);
+        long number = old.value().number();
+        List<Edit<Bed>> edits = new ArrayList<>();
+        LongStream.rangeClosed(0, write.spares()).forEach(spare -> edits.add(Edit.create(new Bed(number + spare))));
+        edits.add(old.revise(new Bed(-number)));
+        return edits;
     }
 
     @BeforeAll
@@ -109,6 +139,20 @@ class WaitingOrdersTest {
         assertThat(bram.approve(anna.prepare(new ErasePatient(id))).done()).isEqualTo(1);
 
         assertThatThrownBy(() -> anna.call(new RenamePatient(id))).hasMessage("AwaitsErasure");
+    }
+
+    @Test
+    void aUniqueValueMovesOnlyWithinOneTransactionSinceAnotherCanRevert() {
+        Hash bed = anna.call(new PlaceBed(100));
+        bram.approve(anna.prepare(new ErasePatient(bed)));
+
+        Throwable refusal = catchThrowable(() -> anna.call(new ReplaceBed(bed, Filing.VERSIONS_PER_TRANSACTION - 1)));
+
+        assertThat(kit.dossiers().lookup(BY_NUMBER, 100L))
+                .extracting(Version::id)
+                .containsExactly(bed);
+        assertThat(refusal).hasMessage("AlreadyInUse");
+        anna.call(new ReplaceBed(anna.call(new PlaceBed(200)), Filing.VERSIONS_PER_TRANSACTION - 2));
     }
 
     @Test
