@@ -52,6 +52,30 @@ public final class Backup {
         }
     }
 
+    /** The cause of the failure to open a store whose restore was broken off. */
+    private static final class Unfinished extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        Unfinished() {
+            super("a restore was broken off");
+        }
+    }
+
+    /** Throws CORRUPT for a store whose restore has begun and not ended. */
+    static void requireFinished(LedgerStore store) {
+        if (store.get(ColumnFamily.META, Columns.RESTORING) != null) {
+            throw new StorageException(
+                    Kind.CORRUPT,
+                    "an earlier restore did not complete; empty this storage and restore again",
+                    new Unfinished());
+        }
+    }
+
+    /** Whether a store cannot be opened because of such a restore. An empty store must not take its place. */
+    public static boolean isUnfinished(StorageException failure) {
+        return failure.getCause() instanceof Unfinished;
+    }
+
     /** Writes a view. {@code cancelled} is asked for every record; true ends the writing with {@link Cancelled}. */
     public static void write(ChainView view, int schema, OutputStream target, BooleanSupplier cancelled)
             throws IOException {

@@ -40,7 +40,6 @@ import org.tallystick.model.LedgerConfig;
 import org.tallystick.spi.consensus.EpochInfo;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
-import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.StoreReader;
 import org.tallystick.spi.storage.WriteBatch;
 
@@ -115,11 +114,7 @@ public final class FinalChain {
      */
     public static FinalChain open(
             LedgerStore store, Genesis genesis, Retention retention, Executor helper, int salt, boolean logsChanges) {
-        if (store.get(ColumnFamily.META, Columns.RESTORING) != null) {
-            throw new StorageException(
-                    StorageException.Kind.CORRUPT,
-                    "an earlier restore did not complete; empty this storage and restore again");
-        }
+        Backup.requireFinished(store);
         if (store.get(ColumnFamily.META, Columns.HEAD) == null) {
             begin(store, genesis);
         }

@@ -27,6 +27,7 @@ import org.tallystick.codec.GenesisCodec;
 import org.tallystick.internal.attachment.AttachmentLink;
 import org.tallystick.internal.attachment.AttachmentService;
 import org.tallystick.internal.attachment.HolderSetup;
+import org.tallystick.internal.chain.Backup;
 import org.tallystick.internal.chain.RecoveryConsent;
 import org.tallystick.internal.query.CallbackDispatcher;
 import org.tallystick.internal.query.RetryDelays;
@@ -248,7 +249,7 @@ public final class NodeSupervisor {
         try {
             return NodeFactory.open(config, retention, this);
         } catch (StorageException e) {
-            if (e.kind() != StorageException.Kind.CORRUPT || !quarantine(e.getMessage())) {
+            if (!StorageException.isCorrupt(e) || Backup.isUnfinished(e) || !quarantine(e.getMessage())) {
                 throw e;
             }
             return NodeFactory.open(config, retention, this);

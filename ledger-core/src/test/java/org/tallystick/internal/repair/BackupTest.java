@@ -150,6 +150,23 @@ class BackupTest {
         }
     }
 
+    /** The node would come up at the genesis, and its operator would take it for restored. */
+    @Test
+    void aRestoreThatWasBrokenOffIsNotReplacedByAnEmptyStore() throws Exception {
+        solo.absentValidator();
+        byte[] whole;
+        try (Ledger ledger = solo.open()) {
+            whole = Files.readAllBytes(backup(ledger, "whole"));
+        }
+        Path cut = Files.write(directory.resolve("cut"), Arrays.copyOf(whole, whole.length - 1));
+        InMemoryStorage place = new InMemoryStorage();
+        assertThatThrownBy(() -> restore(cut, place)).isInstanceOf(StorageException.class);
+
+        assertThatThrownBy(() -> solo.storage(place).openReviving().close())
+                .isInstanceOf(StorageException.class)
+                .hasMessageContaining("restore again");
+    }
+
     @Test
     void whatCannotBeDoneIsRefused() throws Exception {
         InMemoryStorage used = new InMemoryStorage();

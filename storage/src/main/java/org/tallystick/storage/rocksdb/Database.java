@@ -213,6 +213,17 @@ final class Database implements AutoCloseable {
         }
     }
 
+    /** Whether it has no ledger: each has a record in META. Damage is left for its readers to find. */
+    boolean isEmpty() {
+        try (org.rocksdb.RocksIterator iterator = rocks.newIterator(column(ColumnFamily.META))) {
+            iterator.seekToFirst();
+            iterator.status();
+            return !iterator.isValid();
+        } catch (RocksDBException unreadable) {
+            return false;
+        }
+    }
+
     RocksDB rocks() {
         return rocks;
     }

@@ -67,7 +67,7 @@ public final class RocksDbStorage implements Storage {
     /**
      * The same storage, which does not take a directory that has disappeared for a new one. The first opening writes a small file.
      * While that file exists and the database does not, opening fails as {@link StorageException.Kind#LOST}. So it does for a copy of
-     * the database from before its last opening, but not for a restored backup.
+     * the database from before its last opening, and for an empty one, but not for a restored backup.
      *
      * @param file outside the directory and its volume, such as beside the node's keys
      * @param declaredLosses codes from the message of that failure; with the right one an empty store is made, or the copy is
@@ -169,16 +169,27 @@ public final class RocksDbStorage implements Storage {
         Database database = Database.open(databaseDirectory, options, memory, expected);
         try {
             if (witness.isPresent()) {
-                witness.get().record(databaseDirectory);
+                tell(witness.get(), database, databaseDirectory);
             }
             SegmentedJournal journal = SegmentedJournal.open(
                     directory.resolve("votes"), expected.chainId(), SegmentedJournal.Sizes.DEFAULT, lock::requireHeld);
             opened = true;
             return new RocksDbStore(directory, lock, database, journal, new DiskQuota(directory, quota));
-        } catch (RuntimeException | Error e) {
+        } catch (IOException | RuntimeException | Error e) {
             database.close();
             throw e;
         }
+    }
+
+    /** Records an opening. Only a database that replaces a quarantined one may be empty without the operator's word. */
+    private void tell(StoreWitness noted, Database database, Path databaseDirectory) throws IOException {
+        if (database.isEmpty() && !Files.exists(directory.resolve("db.damaged"))) {
+            Interrupts.shield(() -> {
+                noted.requireOwnOrDeclared(databaseDirectory);
+                return null;
+            });
+        }
+        noted.record(databaseDirectory);
     }
 
     @Override

@@ -88,6 +88,15 @@ record StoreWitness(Path file, Set<String> declaredLosses) {
         }
     }
 
+    /** For a database without a record. Unless this node has made it, it hides that the node's own is absent. */
+    void requireOwnOrDeclared(Path emptyDatabase) throws IOException {
+        if (!Files.notExists(file) && Files.notExists(emptyDatabase.resolve(MARK_OF_DATABASE))) {
+            requireDeclared("the ledger in " + emptyDatabase.getParent()
+                    + " is empty, as after a restore that was broken off. Mount its volume, or move it away and restore"
+                    + " a backup. To begin with an empty store");
+        }
+    }
+
     /** A declared loss removes the file, so the next store has another code. */
     private void requireDeclared(String finding) throws IOException {
         String code = Sha256.hash(Files.readAllBytes(file)).toHex().substring(0, 12);

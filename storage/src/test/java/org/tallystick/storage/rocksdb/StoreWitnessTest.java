@@ -13,7 +13,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.model.Hash;
+import org.tallystick.spi.storage.ColumnFamily;
+import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.StorageException;
+import org.tallystick.spi.storage.WriteBatch;
 
 class StoreWitnessTest {
     @TempDir
@@ -85,12 +88,35 @@ class StoreWitnessTest {
     @Test
     void aRestoredStoreAndACrashBeforeTheWitnessIsWrittenAreNoLoss() throws IOException {
         storage().open(Hash.ZERO, 1).close();
-        RocksDbStorage.at(home.resolve("restored")).open(Hash.ZERO, 1).close();
+        try (LedgerStore restored = RocksDbStorage.at(home.resolve("restored")).open(Hash.ZERO, 1)) {
+            restored.commit(new WriteBatch().put(ColumnFamily.META, new byte[] {1}, new byte[] {1}));
+        }
         mount("restored");
         byte[] before = Files.readAllBytes(home.resolve("witness"));
         storage().open(Hash.ZERO, 1).close();
 
         Files.write(home.resolve("witness"), before);
+
+        assertThatCode(() -> storage().open(Hash.ZERO, 1).close()).doesNotThrowAnyException();
+    }
+
+    /** A restore that fails before its first record leaves such a database, and so does a check of an empty directory. */
+    @Test
+    void anEmptyDatabaseThatTheNodeHasNotMadeIsOpenedOnlyForItsCode() throws IOException {
+        storage().open(Hash.ZERO, 1).close();
+        unmount("real");
+        RocksDbStorage.at(home.resolve("store")).open(Hash.ZERO, 1).close();
+
+        storage(codeOfRefusal()).open(Hash.ZERO, 1).close();
+
+        assertThatCode(() -> storage().open(Hash.ZERO, 1).close()).doesNotThrowAnyException();
+    }
+
+    @Test
+    void theDatabaseThatReplacesAQuarantinedOneIsNoLoss() {
+        storage().open(Hash.ZERO, 1).close();
+
+        assertThat(storage().quarantine(Hash.ZERO)).isPresent();
 
         assertThatCode(() -> storage().open(Hash.ZERO, 1).close()).doesNotThrowAnyException();
     }
