@@ -334,8 +334,11 @@ public final class NodeHost implements AutoCloseable {
             tenants.noteValidators(slot);
             try (NodeSettings tenant = settings.ofTenant(name)) {
                 TenantFiles.prepareRestore(tenants.files().of(name), backup, tenant.genesis());
+            } finally {
+                if (tenants.files().hasPreparedRestore(name)) { // also after a failure, or later blocks would be lost
+                    slot.close();
+                }
             }
-            slot.close();
             tenants.reporting(slot, tenants::settle);
         });
     }

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.model.AccountId;
@@ -22,8 +23,10 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerException;
 import org.tallystick.node.NodeHost.State;
 import org.tallystick.node.internal.tenant.FileTrees;
+import org.tallystick.node.internal.tenant.TenantFiles;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
 import org.tallystick.testkit.MockSigner;
 
@@ -205,6 +208,21 @@ class NodeHostTest {
         us.host.restore("ede", backup);
         assertThat(us.running("ede").head().height()).isEqualTo(saved);
         assertThat(us.write("ede")).isGreaterThan(saved);
+    }
+
+    /** An I/O error at the last sync leaves the backup prepared. Blocks after that would vanish at the next opening. */
+    @Test
+    void aTenantDoesNotGoOnBesideTheBackupOfARestoreThatHasFailed() throws IOException {
+        us.foundAlone("epe", template);
+        Ledger before = us.running("epe");
+        Path backup = directory.resolve("epe.backup");
+        before.operations().backup(backup).join();
+        TenantFiles.prepareRestore(us.directoryOf("epe"), backup, before.genesis());
+
+        assertThatThrownBy(() -> us.host.restore("epe", backup)).isInstanceOf(LedgerException.class);
+
+        assertThat(before.health()).isInstanceOf(Health.Closed.class);
+        assertThat(us.write("epe")).isPositive();
     }
 
     @Test

@@ -166,6 +166,11 @@ public record TenantFiles(Path home) {
         }
     }
 
+    /** Whether {@link #complete} would replace a tenant's database; true if that cannot be known. */
+    public boolean hasPreparedRestore(String name) {
+        return !Files.notExists(of(name).resolve(STORE).resolve(RESTORED));
+    }
+
     /** Removes the vote journal of a closed tenant, which then votes only when its peers have confirmed that it may. */
     public void forgetVotes(TenantRecord tenant) throws IOException {
         Path aside = of(tenant.name()).resolve("votes.forgotten"); // a part of a journal would count as damage
