@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -54,6 +55,7 @@ final class SqlCatalog {
     private final SqlSession sql;
     private final Map<String, Map<String, String>> names = new HashMap<>(); // by table and id
     private final Map<String, SqlTable> tables = new TreeMap<>();
+    private final Set<String> indexesOfH2 = new HashSet<>();
 
     private SqlCatalog(SqlSession sql) {
         this.sql = sql;
@@ -80,6 +82,7 @@ final class SqlCatalog {
         SqlCatalog catalog = new SqlCatalog(sql);
         catalog.createOwnTables();
         catalog.readNames();
+        catalog.readIndexes();
         catalog.add(
                 SqlTable.OTHER_EVENTS,
                 Optional.empty(),
@@ -129,6 +132,14 @@ final class SqlCatalog {
         for (Name name : stored) {
             // Names become part of statements, so even stored ones are reduced to harmless characters.
             namesIn(name.table()).put(name.id(), snakeCase(name.sqlName()));
+        }
+    }
+
+    private void readIndexes() throws SQLException {
+        if (!sql.isPostgres()) {
+            indexesOfH2.addAll(sql.query(
+                    "select lower(INDEX_NAME) from INFORMATION_SCHEMA.INDEXES where INDEX_SCHEMA = current_schema",
+                    row -> row.getString(1)));
         }
     }
 
@@ -185,11 +196,17 @@ final class SqlCatalog {
         Map<String, SqlColumn> missing = nameMissingColumns(table, fields, present);
         boolean isNew = present.isEmpty();
         create(table, isNew, missing);
-        if (isNew && id.equals(DerivedRows.ATTACHMENTS)) {
-            index(table, "block_height"); // for finding the latest erasures
+        if (id.equals(DerivedRows.ATTACHMENTS)) {
+            index(table, "block_height", isNew); // for finding the latest erasures
         }
         Map<String, String> usable = new LinkedHashMap<>(namesIn(table));
         usable.values().removeIf(column -> !present.contains(column) && !missing.containsKey(column));
+        for (SqlColumn field : fields) {
+            String column = usable.get(field.id());
+            if (column != null && field.isIndexed()) {
+                index(table, column, missing.containsKey(column));
+            }
+        }
         tables.put(id, new SqlTable(table, SqlTable.isLog(id), decoder, fields, usable));
     }
 
@@ -229,16 +246,14 @@ final class SqlCatalog {
                 sql.executeOnAllRows("alter table " + table + " add column " + definition);
             }
         }
-        for (Map.Entry<String, SqlColumn> column : columns.entrySet()) {
-            if (column.getValue().isIndexed()) {
-                index(table, column.getKey());
-            }
-        }
     }
 
-    private void index(String table, String column) throws SQLException {
+    /** H2 commits a column before its index, so there an old column can lack it too. */
+    private void index(String table, String column, boolean isNewColumn) throws SQLException {
         String index = table + "_" + Sha256.hash(Bytes.utf8(column)).toHex().substring(0, INDEX_HASH_DIGITS);
-        sql.executeOnAllRows("create index if not exists " + index + " on " + table + " (" + column + ")");
+        if (isNewColumn || (!sql.isPostgres() && indexesOfH2.add(index))) {
+            sql.executeOnAllRows("create index if not exists " + index + " on " + table + " (" + column + ")");
+        }
     }
 
     /** Indexed text is ordered by its bytes, as lists are; such an index also survives an upgrade of the system's locales. */

@@ -135,6 +135,27 @@ class ProjectionTrackerTest {
         return sql.query("select block_height from ledger_grants_given_events order by 1", row -> row.getLong(1));
     }
 
+    /** H2 commits a new table at once, so a start that is broken off can leave it without its indexes. */
+    @Test
+    void indexesThatABrokenOffStartHasNotMadeAreMadeByTheNext() throws SQLException {
+        trackerOf(ledger).step();
+        List<String> indexes = indexesOfGrants();
+        assertThat(indexes).isNotEmpty();
+        for (String index : indexes) {
+            sql.execute("drop index " + index);
+        }
+
+        trackerOf(ledger).step();
+
+        assertThat(indexesOfGrants()).isEqualTo(indexes);
+    }
+
+    private List<String> indexesOfGrants() throws SQLException {
+        return sql.query(
+                "select index_name from information_schema.indexes where index_name like 'LEDGER_GRANTS%' order by 1",
+                row -> row.getString(1));
+    }
+
     @Test
     void ofTheBlocksThatArePrunedAfterACrashOnlyThoseNeverWrittenAreSkipped() throws SQLException {
         long written = trackerOf(ledger).step().verified().events();
