@@ -35,6 +35,13 @@ class NamesTest {
         }
     }
 
+    /** The state of staking has the hashes of skeletons. */
+    @Test
+    void aSkeletonHasOneFormForEachShapeAndNoOtherCharacter() {
+        assertThat(Names.skeleton("'Mw-m W_2 \u00ffI\u00c7\u00df\u0100\u0435\u0000z"))
+                .isEqualTo("rnvvrnvv2ylcz");
+    }
+
     @Test
     void namesThatDifferOnlyInDetailLookAlike() {
         for (String other : List.of("ALMELO", "A1mel0", "AImelo", "Alrnelo", "Al-melo", "Älmélö")) {

@@ -362,9 +362,9 @@ public final class GovernanceContract extends RecordContract {
     private static boolean isProposed(Candidate candidate, CallContext context) {
         LedgerConfig inForce = GovernanceState.storedInForce(context, context.height());
         return GovernanceState.proposals(context).stream()
-                .map(OpenProposal::proposal)
-                .filter(proposal -> isAlive(proposal, context))
-                .flatMap(proposal -> newcomers(inForce, proposal).stream())
+                .filter(open -> isAlive(open.proposal(), context))
+                .filter(open -> candidates(open).contains(candidate)) // no unit pays for trying the changes
+                .flatMap(open -> newcomers(inForce, open.proposal()).stream())
                 .anyMatch(newcomer -> Candidate.of(newcomer).equals(candidate));
     }
 

@@ -2,7 +2,9 @@ package org.tallystick.internal.contract;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.Change.AddValidator;
@@ -18,6 +20,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.LedgerConfig;
+import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
@@ -152,10 +155,10 @@ public final class ConfigChanges {
 
     /** The validators of the second configuration that the first does not list with the same key and node. */
     public static List<Validator> newcomers(LedgerConfig before, LedgerConfig after) {
+        Map<PublicKey, NodeId> nodes = new HashMap<>();
+        before.validators().validators().forEach(old -> nodes.put(old.key(), old.node()));
         return after.validators().validators().stream()
-                .filter(validator -> before.validators().validators().stream()
-                        .noneMatch(old ->
-                                old.key().equals(validator.key()) && old.node().equals(validator.node())))
+                .filter(validator -> !validator.node().equals(nodes.get(validator.key())))
                 .toList();
     }
 }

@@ -3,6 +3,8 @@ package org.tallystick.internal.text;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.tallystick.model.SafeText;
 
 /**
@@ -21,6 +23,11 @@ public final class Names {
 
     private static final String SHAPES = "aaaaaaceeeellllnoooooouuuuyyaaaaaaceeeellllnoooooouuuuylllo";
 
+    /** The shape of each character of Latin-1. Every read of a configuration checks up to 464 names, at no extra price. */
+    private static final String SHAPE_BY_CHARACTER = IntStream.range(0, 256)
+            .mapToObj(c -> String.valueOf(findShape((char) c)))
+            .collect(Collectors.joining());
+
     private Names() {}
 
     /**
@@ -34,8 +41,8 @@ public final class Names {
         boolean afterMark = true;
         boolean wellFormed = true;
         for (char c : name.substring(name.startsWith("'") ? 1 : 0).toCharArray()) {
-            boolean mark = MARKS.indexOf(c) >= 0;
-            wellFormed &= mark ? !afterMark : shapeOf(c) != 0;
+            boolean mark = shapeOf(c) == 0;
+            wellFormed &= !mark || (!afterMark && MARKS.indexOf(c) >= 0);
             afterMark = mark;
         }
         if (!wellFormed || afterMark) {
@@ -68,18 +75,29 @@ public final class Names {
 
     /** The same text for all names that look alike. */
     public static String skeleton(String name) {
-        StringBuilder shapes = new StringBuilder();
+        char[] shapes = new char[2 * name.length()];
+        int length = 0;
         for (int i = 0; i < name.length(); i++) {
             char shape = shapeOf(name.charAt(i));
-            if (shape != 0) {
-                shapes.append(shape);
+            if (shape == 'm') {
+                shapes[length++] = 'r';
+                shapes[length++] = 'n';
+            } else if (shape == 'w') {
+                shapes[length++] = 'v';
+                shapes[length++] = 'v';
+            } else if (shape != 0) {
+                shapes[length++] = shape;
             }
         }
-        return shapes.toString().replace("m", "rn").replace("w", "vv");
+        return new String(shapes, 0, length);
     }
 
     /** The lower-case letter or digit that a character looks like; 0 if it is no letter or digit of a name. */
     private static char shapeOf(char c) {
+        return c < SHAPE_BY_CHARACTER.length() ? SHAPE_BY_CHARACTER.charAt(c) : 0;
+    }
+
+    private static char findShape(char c) {
         int variant = VARIANTS.indexOf(c);
         if (variant >= 0) {
             return SHAPES.charAt(variant);
