@@ -323,6 +323,23 @@ class HolderStoreTest {
         assertThat(declarations).isZero();
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void aCrashAtAnyStepOfADeclaredLossStillSignsIt(Mishap mishap) throws IOException {
+        suffer(mishap);
+        StoreLoss loss = refusal();
+        for (int steps = 0; loss != null; steps++) { // each start gets a step further
+            String code = loss.code();
+            volume.stepsLeft.set(steps);
+            assertThatThrownBy(() -> start(code)).hasMessage("the power is off");
+            volume.stepsLeft.set(Long.MAX_VALUE);
+            loss = catchThrowableOfType(StoreLoss.class, this::start);
+        }
+
+        assertThat(declarations).isEqualTo(1);
+        assertThat(running.files().all()).doesNotContain(held);
+    }
+
     @Test
     void aCrashAtAnyStepOfANewFileIsNoLoss() throws IOException {
         for (int steps = 0; steps < 4; steps++) {
