@@ -382,6 +382,7 @@ public final class SqlProjection implements Projection {
     private RowPage read(SqlTable table, Selection selection) {
         try (Connection connection = source.getConnection();
                 SqlSession sql = new SqlSession(connection, prefix, LIST_TIMEOUT_MS)) {
+            sql.requireIntactBytes();
             sql.limitLockWaits();
             Mark mark = markOnChain(new SqlPosition(sql, ledger));
             long height = table.log() ? mark.events() : mark.height();

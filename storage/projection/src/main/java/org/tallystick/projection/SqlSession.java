@@ -109,6 +109,22 @@ final class SqlSession implements AutoCloseable {
         }
     }
 
+    /**
+     * Rejects a connection that changes bytes on their way. In its simple mode PostgreSQL's driver puts them into the statement as
+     * {@code '\x4142'}, whatever a backslash means to the server. A reload can change that meaning, so each transaction asks.
+     *
+     * <p>Setting it for the transaction would be unsafe: a failure undoes the setting while the rest of a batch, with texts quoted for
+     * it, is still on its way.
+     */
+    void requireIntactBytes() throws SQLException {
+        if (postgres && !finds("select 1 where octet_length(?) = 2", (Object) new byte[] {'A', 'B'})) {
+            throw new SQLException(
+                    "bytes are garbled on their way to the database; remove preferQueryMode=simple from the URL,"
+                            + " or set standard_conforming_strings to on",
+                    MISMATCH);
+        }
+    }
+
     /** Begins a transaction that writes. */
     void begin() throws SQLException {
         connection.rollback(); // a pool may hand out a connection with an open transaction
@@ -118,6 +134,7 @@ final class SqlSession implements AutoCloseable {
             try (Statement statement = connection.createStatement()) {
                 statement.execute(WRITER_SETTINGS + (timesTransactions ? "; set local transaction_timeout = 0" : ""));
             }
+            requireIntactBytes();
         }
     }
 

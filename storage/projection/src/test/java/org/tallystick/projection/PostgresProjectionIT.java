@@ -18,7 +18,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.postgresql.ds.PGSimpleDataSource;
+import org.postgresql.jdbc.PreferQueryMode;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.Projection;
 import org.tallystick.api.Projection.Selection;
 import org.tallystick.contract.attachments.AttachmentRecords.Erase;
 import org.tallystick.model.Hash;
@@ -121,6 +123,34 @@ class PostgresProjectionIT extends ProjectionContract {
             awaitHealth(ledger, "the encoding UTF8");
         }
         new RoundTrip(2).check(postgres.source("ascii", "test"), false);
+    }
+
+    @Test
+    void aDriverThatWouldGarbleBytesIsNamedAndNeitherWritesNorReads() throws Exception {
+        PGSimpleDataSource simple = source();
+        simple.setPreferQueryMode(PreferQueryMode.SIMPLE);
+        try (Ledger ledger =
+                Town.node(directory).service(SqlProjection.into(simple)).open()) {
+            Town.call(ledger, Town.grant(1, 1, Town.NASTY));
+            Projection lists = inStep(ledger);
+            Selection all = given(null, false, Optional.empty());
+            assertThat(lists.list(all).rows()).hasSize(1);
+
+            simple.setOptions("-c standard_conforming_strings=off");
+
+            assertThatThrownBy(() -> lists.list(all)).hasMessageContaining("remove preferQueryMode");
+            assertThatThrownBy(() -> SqlProjection.into(simple).createTables(List.of()))
+                    .hasMessageContaining("remove preferQueryMode");
+            sql("select pg_terminate_backend(pid) from pg_stat_activity"
+                    + " where usename = 'town' and pid <> pg_backend_pid()");
+            Town.call(ledger, Town.grant(2, 1, ""));
+            awaitHealth(ledger, "remove preferQueryMode");
+            assertThat(sql("select id from ledger_grants_given")).containsExactly("1");
+            assertThat(sql("select 1 from ledger_rejected")).isEmpty();
+
+            simple.setPreferQueryMode(PreferQueryMode.EXTENDED);
+            assertThat(inStep(ledger).list(all).rows()).hasSize(2);
+        }
     }
 
     @Test
