@@ -83,6 +83,12 @@ test('the genesis of the test vectors is read', async () => {
   assert.deepEqual([config.lanes, config.governors], [1_024, []]);
 });
 
+test("a ledger's name can neither steer a terminal nor turn the text of a page", async () => {
+  const bytes = Buffer.from(GENESIS);
+  bytes.write('é\x1b\n\u202e', bytes.indexOf('made up'));
+  assert.equal((await readGenesis(bytes)).network, 'é\\u001b\\u000a\\u202e');
+});
+
 test('the key proofs of the test vectors lead to their root', async () => {
   for (let number = 0; number < 40; number++) {
     const value = number < 20 ? Buffer.from(`v${number}`) : null;

@@ -10,6 +10,7 @@ import org.tallystick.gateway.internal.reply.Documents.RowDocument;
 import org.tallystick.gateway.internal.routes.Route;
 import org.tallystick.gateway.internal.routes.RouteDescription;
 import org.tallystick.gateway.internal.routes.RouteDescription.ContractMember;
+import org.tallystick.model.SafeText;
 import org.tallystick.schema.ContractSchema;
 
 /** Makes one OpenAPI 3.1 document from the routes, the records of {@link Documents} and the schemas of the contracts. */
@@ -62,7 +63,7 @@ final class OpenApi {
 
     private Map<String, Object> toJson(String network, URI server) {
         String urlWithoutLastSlash = server.toString().replaceFirst("/$", "");
-        Map<String, Object> info = JsonMembers.of("title", "Tallystick: " + network)
+        Map<String, Object> info = JsonMembers.of("title", "Tallystick: " + SafeText.line(network))
                 .and("version", "1")
                 .build();
         Map<String, Object> statement = JsonMembers.of("type", "http")

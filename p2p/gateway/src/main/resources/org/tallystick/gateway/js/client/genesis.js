@@ -1,6 +1,6 @@
 // Reads what a verifier trusts: a genesis or a checkpoint, each with the configuration of its epoch.
 import { ByteReader, HASH_SIZE, U16, U32, U64, U8, ZERO_HASH, fromUtf8, join, sha256, tag, uint } from './bytes.js';
-import { check } from './errors.js';
+import { check, safeText } from './errors.js';
 import { instantText } from './values.js';
 
 /** @typedef {{name: string, key: string, node: string}} Validator `key` signs votes, `node` identifies its node */
@@ -24,7 +24,7 @@ import { instantText } from './values.js';
 /**
  * @typedef {object} Genesis
  * @property {string} chainId the hash of the genesis
- * @property {string} network its name for people
+ * @property {string} network its name for people, escaped by `safeText`
  * @property {string} time
  * @property {string} engine the name of the consensus engine
  * @property {{name: string, version: number, schema: string, code: string | null}[]} contracts `code` is the hash of
@@ -228,7 +228,7 @@ export async function readGenesis(bytes) {
   const chainId = await sha256(tag('chain'), bytes);
   return ByteReader.whole(bytes, (input) => {
     const version = input.uint(U16, ECONOMY_GENESIS_VERSION);
-    const network = input.text();
+    const network = safeText(input.text());
     const time = instantText(input.bigUint(U64));
     const engine = input.text();
     const validatorSet = readValidatorSet(input);
