@@ -21,6 +21,7 @@ import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.contract.registry.Release;
+import org.tallystick.internal.brake.Brake;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.code.LoadedCode;
 import org.tallystick.internal.execution.ContractSet;
@@ -69,7 +70,7 @@ final class PreviewMaker {
                 describe(change.getKey(), change.getValue(), changes);
             }
         } catch (ContractRevert e) {
-            obstacle = Optional.of(describe(e));
+            obstacle = Optional.of(whyUnreadable(proposal, e).orElseGet(() -> describe(e)));
         } catch (StorageException e) {
             throw e;
         } catch (Throwable e) { // what a contract throws is no fault of the node
@@ -81,6 +82,33 @@ final class PreviewMaker {
                 .map(call -> describe(call, withValues))
                 .toList();
         return new Preview(proposal, time, reader, sentences, obstacle, changes, validators, releases(proposal));
+    }
+
+    /** Execution keeps only the code of a call that cannot be decoded. This decodes it again, for the message. */
+    private Optional<String> whyUnreadable(Proposal proposal, ContractRevert revert) {
+        ContractId by = revert.contract().orElseThrow();
+        for (int i = 0; i < proposal.calls().size(); i++) {
+            EncodedCall call = proposal.calls().get(i);
+            if (call.contract().equals(by.name())) {
+                Optional<ContractRevert> rejection = rejectionOf(by, call.call());
+                if (rejection.isPresent() && rejection.get().code().equals(revert.code())) {
+                    return Optional.of(by + " cannot read call " + (i + 1) + ": "
+                            + rejection.get().getMessage());
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<ContractRevert> rejectionOf(ContractId id, Bytes call) {
+        try {
+            Brake.forQuery().run(() -> contracts.find(id).orElseThrow().decode(call));
+            return Optional.empty();
+        } catch (ContractRevert e) {
+            return Optional.of(e);
+        } catch (RuntimeException | Error e) { // of an unknown contract, or of a call that the run has not reached
+            return Optional.empty();
+        }
     }
 
     private List<Preview.CodeReview> releases(Proposal proposal) {

@@ -165,6 +165,17 @@ class SeveralCallsTest {
     }
 
     @Test
+    void aProposalNamesTheFieldThatItsContractCannotRead() {
+        String call = "call token Issue symbol=eur amount=1 to=" + account;
+        String reason = "a symbol is an upper-case letter";
+
+        assertThat(run(call, Exit.REJECTED)).contains(reason);
+        assertThat(run("propose " + call, Exit.REJECTED)).contains(reason);
+        assertThat(run("propose --dry-run epoch + " + call, Exit.REJECTED))
+                .contains("token cannot read call 2", reason);
+    }
+
+    @Test
     void aProposalHasSeveralChangesAndShowsNoLimitInWords() {
         String grant = "call access GrantToGuest holder.role=payer holder.scope= holder.account=" + account;
 
