@@ -55,6 +55,7 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
     private static final Logger LOG = LoggerFactory.getLogger(GatewayCertificate.class);
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
     private static final int MAX_FILE_BYTES = 1 << 20;
+    private static final char BYTE_ORDER_MARK = 0xfeff;
     private static final Duration LONGEST_NOTICE = Duration.ofDays(14);
     /** Renewal jobs act when about a third of the lifetime is left, so a warning waits for the last fifth. */
     private static final int NOTICE_DIVISOR = 5;
@@ -136,9 +137,6 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
             return "the user " + System.getProperty("user.name") + " may not read it";
         } else if (fault instanceof NoSuchFileException) {
             return "there is no such file";
-        } else if (fault.getCause()
-                instanceof UnrecoverableKeyException) { // also for these two, with the right password
-            return "its password is incorrect, or is not ASCII, or openssl has read it with a Windows line ending";
         }
         return fault.getMessage() == null ? "it is incomplete" : fault.getMessage();
     }
@@ -158,7 +156,13 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
         }
         char[] secret = password.get();
         KeyStore store = KeyStore.getInstance("PKCS12", JdkProvider.SUN.get());
-        store.load(new ByteArrayInputStream(content), secret);
+        try {
+            store.load(new ByteArrayInputStream(content), secret);
+        } catch (IOException e) {
+            throw e.getCause() instanceof UnrecoverableKeyException cause
+                    ? new IOException(whyUnfit(secret, cause), e)
+                    : e;
+        }
         List<X509Certificate> certificates = new ArrayList<>();
         for (String alias : Collections.list(store.aliases())) {
             Certificate[] chain = store.getCertificateChain(alias);
@@ -174,6 +178,18 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
         SSLContext context = SSLContext.getInstance("TLSv1.3", JdkProvider.JSSE.get());
         context.init(keys.getKeyManagers(), trusting(certificates), null);
         return new LoadedKeyStore(content, context, certificates);
+    }
+
+    /** The JDK calls each of these passwords incorrect. */
+    private static String whyUnfit(char[] password, UnrecoverableKeyException cause) {
+        if (password != null && password.length > 0 && password[0] == BYTE_ORDER_MARK) {
+            return "its password begins with a byte order mark; save the password's file without one";
+        } else if (String.valueOf(cause.getMessage()).contains("not ASCII")) {
+            return "its password is not printable ASCII, which this version of Java needs;"
+                    + " export it again with such a password, or use Java 25";
+        }
+        return "its password is incorrect, or openssl has taken a Windows line ending for a part of it;"
+                + " export it again with a password of ASCII from a file with Unix line endings";
     }
 
     /** Clients show no certificate. These check another process of the host, which has this one or one of the same issuer. */

@@ -33,6 +33,8 @@ import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnJre;
+import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
 import org.tallystick.gateway.HttpGateway;
@@ -116,6 +118,25 @@ class GatewayCertificateTest {
         password = "secret";
 
         assertThatThrownBy(() -> open(keyStore)).hasMessageContainingAll("ASCII", "line ending");
+    }
+
+    @Test
+    void aByteOrderMarkBeforeThePasswordIsNamed() throws Exception {
+        byte[] keyStore = keyStore(-1, 90);
+        password = "\ufeff" + password;
+
+        assertThatThrownBy(() -> open(keyStore)).hasMessageContaining("byte order mark");
+    }
+
+    @Test
+    @EnabledOnJre(value = JRE.JAVA_17, disabledReason = "later versions take any password")
+    void aPasswordBeyondAsciiIsNamedWithItsRemedyAndIsNotShown() throws Exception {
+        byte[] keyStore = keyStore(-1, 90);
+        password = "gehéim";
+
+        assertThatThrownBy(() -> open(keyStore))
+                .hasMessageContainingAll("not printable ASCII", "export")
+                .hasMessageNotContainingAny("line ending", "é");
     }
 
     @Test
