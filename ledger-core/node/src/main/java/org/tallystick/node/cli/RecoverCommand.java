@@ -80,6 +80,11 @@ final class RecoverCommand implements Remote {
         /** Signs a statement and writes the signature into the file, which must be new or about the same statement. */
         RecoveryCertificate add(RecoveryStatement statement, NodeSettings settings)
                 throws IOException, MalformedException {
+            return WholeFile.exclusively(file, () -> readSignAndWrite(statement, settings));
+        }
+
+        private RecoveryCertificate readSignAndWrite(RecoveryStatement statement, NodeSettings settings)
+                throws IOException, MalformedException {
             Set<TransactionSignature> signatures = new HashSet<>(Files.exists(file) ? read().signatures() : List.of());
             if (!signatures.isEmpty() && !read().statement().equals(statement)) {
                 throw Exit.REJECTED.because(file + " names other validators or governors, or another last block than "

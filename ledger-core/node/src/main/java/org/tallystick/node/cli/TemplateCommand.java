@@ -1,12 +1,9 @@
 package org.tallystick.node.cli;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,26 +74,7 @@ final class TemplateCommand implements Local {
 
     @Override
     public Reply run(Tallystick program) throws IOException {
-        if (!extend) {
-            return write(program);
-        }
-        // The template itself is replaced, so a lock on it would not hold.
-        Path template = file.toRealPath();
-        Path lockFile = template.resolveSibling("." + template.getFileName() + ".lock");
-        try (FileChannel lock = FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            if (!tryLock(lock)) {
-                throw Exit.IN_USE.because("another command extends " + file + "; nothing was done, so repeat this one");
-            }
-            return write(program);
-        }
-    }
-
-    private static boolean tryLock(FileChannel lock) throws IOException {
-        try {
-            return lock.tryLock() != null;
-        } catch (OverlappingFileLockException e) {
-            return false; // held in this process
-        }
+        return extend ? WholeFile.exclusively(file.toRealPath(), () -> write(program)) : write(program);
     }
 
     private Reply write(Tallystick program) throws IOException {
