@@ -2,18 +2,34 @@ package org.tallystick.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
+import javax.sql.DataSource;
+import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.api.Projection.Selection;
 import org.tallystick.api.RevertedException;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerException;
+import org.tallystick.projection.SqlProjection;
+import org.tallystick.projection.Town;
 
 /** A client that repeats a request which fails does not fill the log. */
 class RepeatedFaultsTest {
@@ -74,5 +90,54 @@ class RepeatedFaultsTest {
         assertThat(List.of("cannot serve", "was refused", "an index cannot be made", "a query is wrong"))
                 .allSatisfy(entry ->
                         assertThat(log.toString(StandardCharsets.UTF_8)).containsOnlyOnce(entry));
+    }
+
+    @Test
+    void eachStateOfAListsDatabaseIsLoggedOnceAndInOneLine(@TempDir Path directory) {
+        AtomicReference<SQLException> fault = new AtomicReference<>();
+        SqlProjection lists = SqlProjection.into(failingForThisThread(fault));
+        Selection all = new Selection(
+                new ContractId("grants"), "given", List.of(), Optional.empty(), false, Optional.empty(), 1);
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        PrintStream standardError = System.err;
+        try (Ledger ledger = Town.node(directory).service(lists).open()) {
+            ledger.ready().join();
+            await().atMost(Duration.ofMinutes(1)).ignoreExceptions().until(() -> lists.list(all) != null);
+            System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
+
+            for (int i = 0; i < REPEATS; i++) {
+                for (String state : List.of("08001", "53300")) {
+                    fault.set(new SQLException("secret\nattempt " + i, state));
+                    assertThatThrownBy(() -> lists.list(all))
+                            .isInstanceOf(LedgerBusyException.class)
+                            .hasMessageNotContaining("secret");
+                }
+            }
+        } finally {
+            System.setErr(standardError);
+        }
+
+        assertThat(log.toString(StandardCharsets.UTF_8).lines())
+                .filteredOn(line -> line.contains("attempt"))
+                .satisfiesExactly(
+                        line -> assertThat(line)
+                                .contains("WARN", "a list cannot be read (SQL state 08001)", "attempt 0"),
+                        line -> assertThat(line)
+                                .contains("WARN", "a list cannot be read (SQL state 53300)", "attempt 0"));
+    }
+
+    /** The projection's own thread still gets connections. */
+    private static DataSource failingForThisThread(AtomicReference<SQLException> fault) {
+        JdbcDataSource database = new JdbcDataSource();
+        database.setURL("jdbc:h2:mem:repeated-faults");
+        Thread reader = Thread.currentThread();
+        InvocationHandler handler = (proxy, method, arguments) -> {
+            if (fault.get() != null && Thread.currentThread().equals(reader)) {
+                throw fault.get();
+            }
+            return method.invoke(database, arguments);
+        };
+        return (DataSource) Proxy.newProxyInstance(
+                RepeatedFaultsTest.class.getClassLoader(), new Class<?>[] {DataSource.class}, handler);
     }
 }
