@@ -96,6 +96,39 @@ test('a trusted schema has no labels that the gateway has made up', async (conte
   assert.deepEqual(await client.schema('token'), { ...token, labels: {} });
 });
 
+test('a page that sorts the fields of a schema does not change what is signed', async (context) => {
+  const { client } = await clientWith(context);
+  const schema = await client.schema('token');
+  const bytes = encodeCall(schema, 'Issue', ISSUE);
+  assert.throws(() => schema.types.Issue.reverse(), TypeError);
+  client.contracts.get('token')?.types.Issue.reverse();
+  assert.deepEqual(encodeCall(await client.schema('token'), 'Issue', ISSUE), bytes);
+});
+
+test('the options of connect count as they were, though a store changes them at once', async (context) => {
+  await clientWith(context);
+  /** @type {{chainId: string, acceptRecoveries: string[], trustingPeriodMs?: number}} */
+  const options = { chainId: CHAIN_ID, acceptRecoveries: [], trustingPeriodMs: 5 };
+  const { proxy: draft, revoke } = Proxy.revocable(options, {});
+  const connecting = connect(URL_OF_GATEWAY, draft);
+  options.acceptRecoveries.push(hashOfBytes('01'));
+  revoke(); // as Immer does
+  const { trust } = await connecting;
+  assert.deepEqual([trust.acceptRecoveries, trust.trustingPeriodMs], [[], 5]);
+});
+
+test('no field of an operation is lost in silence', async (context) => {
+  const { client, requests } = await clientWith(context, Response.json({}));
+  for (const fields of [new Map([['limit', 5]]), { limit: NaN }, { limit: () => 5 }]) {
+    await assert.rejects(client.app('Pay', fields), { reason: 'MALFORMED' });
+  }
+  await client.app('Pay', { limit: 5n, note: undefined });
+  assert.deepEqual(
+    requests.map(({ body }) => body),
+    ['{"limit":"5"}'],
+  );
+});
+
 test('a call is sent again as it was signed, until it is final', async (context) => {
   const pending = Response.json({ status: 'PENDING' });
   const { client, requests } = await clientWith(context, problem(503, 'BUSY'), pending, Response.json(SUCCESS));

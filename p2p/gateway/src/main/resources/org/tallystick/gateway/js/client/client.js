@@ -2,11 +2,11 @@
 import { checkCall, withDeposits } from './attachments.js';
 import { isBuiltInSchema, withKnownLabels } from './built-in.js';
 import { fromHex, fromUtf8, toHex, utf8 } from './bytes.js';
-import { Connection, queryString, settableClock } from './connection.js';
+import { Connection, isForm, queryString, settableClock } from './connection.js';
 import { check, checkProven } from './errors.js';
 import { readGenesis, trustAnchor } from './genesis.js';
 import { requireCrypto } from './keys.js';
-import { bindMethods, copyOptions, snapshot } from './objects.js';
+import { bindMethods, copyOptions, deepFreeze, snapshot } from './objects.js';
 import { readSteps } from './orders.js';
 import { basisOf, renewingTrust, verifyProof } from './proofs.js';
 import { BATCH, decodeParts, decodeRecord, provenSchema, rowKey, rowValue } from './records.js';
@@ -99,6 +99,8 @@ async function fetchContracts(connection) {
 export async function connect(url, options = {}) {
   requireCrypto();
   const { key, keys = key ? [key] : [], account = keys[0]?.account, now = Date.now } = options;
+  const trust = renewingTrust(options);
+  const payment = copyOptions(options.payment ?? {}, ['limit', 'tip', 'sponsor', 'confirm']);
   const { origin, pathname } = new URL(url, globalThis.location?.href);
   const clock = options.takesGatewayTime ? settableClock(now) : { now };
   const caller = {
@@ -115,8 +117,8 @@ export async function connect(url, options = {}) {
   const [{ encoded }, contracts] = await Promise.all([connection.json('/v1/genesis'), fetchContracts(connection)]);
   const genesis = await readGenesis(fromHex(encoded));
   check(genesis.chainId === caller.chainId, `the gateway serves the ledger ${genesis.chainId}`, 'WRONG_CHAIN');
-  trustAnchor(genesis, options.checkpoint); // rejects a checkpoint of another ledger now, not at the first proof
-  return new Client(caller, genesis, contracts, renewingTrust(options), options.payment);
+  trustAnchor(genesis, trust.checkpoint); // rejects a checkpoint of another ledger now, not at the first proof
+  return new Client(caller, genesis, contracts, trust, payment);
 }
 
 /** What `connect` gives. It works through a Proxy, when frozen, and with its methods taken apart. */
@@ -134,7 +136,7 @@ export class Client {
    * @param {Genesis} genesis
    * @param {Map<string, Schema>} contracts
    * @param {Trust} trust
-   * @param {Payment} [payment]
+   * @param {Payment} payment
    */
   constructor(caller, genesis, contracts, trust, payment) {
     this.origin = caller.origin;
@@ -152,7 +154,7 @@ export class Client {
     this.contracts = contracts;
 
     this.#connection = new Connection(this, () => this.#trustedSchemas.clear());
-    this.#payment = copyOptions(payment ?? {}, ['limit', 'tip', 'sponsor', 'confirm']);
+    this.#payment = payment;
     this.#lanes = new Lanes(genesis.config.lanes);
     this.#contracts = contracts;
 
@@ -205,8 +207,8 @@ export class Client {
    * @param {object} [fields]
    * @returns {Promise<any>}
    */
-  app(operation, fields = {}) {
-    return this.#connection.json(`/app/${operation}`, fields);
+  async app(operation, fields = {}) {
+    return this.#connection.json(`/app/${operation}`, isForm(fields) ? fields : snapshot(fields, operation));
   }
 
   /**
@@ -218,7 +220,7 @@ export class Client {
   }
 
   /**
-   * A schema that is safe to sign with: part of the genesis, built in, or proven.
+   * A schema that is safe to sign with: part of the genesis, built in, or proven. It is frozen.
    * A built-in one has no labels if the gateway's differ from those of this client's version.
    * @param {string} contract
    * @returns {Promise<Schema>}
@@ -234,7 +236,7 @@ export class Client {
     const basis = basisOf(this.trust);
     let trusted = this.#trustedSchemas.get(contract);
     if (trusted?.basis !== basis || trusted.schema.version !== (shown.version ?? 0)) {
-      trusted = { schema: await this.#establishSchema(contract, shown), basis };
+      trusted = { schema: deepFreeze(await this.#establishSchema(contract, snapshot(shown, contract))), basis };
       this.#trustedSchemas.set(contract, trusted);
     }
     return trusted.schema;

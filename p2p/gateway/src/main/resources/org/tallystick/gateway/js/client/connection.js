@@ -150,7 +150,7 @@ function toJson(value) {
  * @param {unknown} content
  * @returns {content is FormData}
  */
-function isForm(content) {
+export function isForm(content) {
   return Object.prototype.toString.call(content) === '[object FormData]';
 }
 

@@ -36,6 +36,20 @@ export function copyOptions(options, names) {
 }
 
 /**
+ * Freezes plain data with all that it holds.
+ * @template T
+ * @param {T} value without a cycle
+ * @returns {T}
+ */
+export function deepFreeze(value) {
+  if (value !== null && typeof value === 'object') {
+    Object.values(value).forEach(deepFreeze);
+    Object.freeze(value);
+  }
+  return value;
+}
+
+/**
  * Unlike instanceof, this also knows a Date of another frame or of a test runner's sandbox.
  * @param {unknown} value
  * @returns {value is Date}

@@ -275,7 +275,7 @@ export function basisOf({ checkpoint, acceptRecoveries = [] }) {
  */
 export function renewingTrust({ checkpoint, acceptRecoveries = [], authorities, trustingPeriodMs, now }) {
   /** @type {Trust} */
-  const trust = { checkpoint, acceptRecoveries, authorities, trustingPeriodMs, now };
+  const trust = { checkpoint, acceptRecoveries: [...acceptRecoveries], authorities, trustingPeriodMs, now };
   trust.renew = (next) => {
     trust.checkpoint = next;
   };
