@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.tallystick.projection.Town.MUNICIPALITY;
 
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Response;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,6 +39,25 @@ class QuotaPageIT extends InBrowser {
           return session.client.call('token', 'Issue', { symbol: 'EUR', to, amount: '1' })
             .then(() => 'final', error => `${error.status} ${error.reason}: ${error.message}`);
         }""";
+
+    /**
+     * The status and body of the gateway's first answer to that call, which the client would repeat for minutes.
+     *
+     * <p>They are read in the page. The client reads answers as streams, and Chromium reports some of those to Playwright as
+     * aborted and without a body, although the page has received them whole.
+     */
+    private static final String FIRST_ANSWER_TO_ISSUE = """
+        to => new Promise((resolve, reject) => {
+          const send = fetch;
+          globalThis.fetch = async (url, options) => {
+            const response = await send(url, options);
+            if (String(url).endsWith('/v1/transactions')) {
+              resolve(`${response.status} ${await response.clone().text()}`);
+            }
+            return response;
+          };
+          (%s)(to).then(outcome => reject(new Error(`the call has ended first: ${outcome}`)), reject);
+        })""".formatted(ISSUE);
 
     @TempDir
     private Path directory;
@@ -108,13 +126,10 @@ class QuotaPageIT extends InBrowser {
             Town.call(ledger, new TokenContract.Issue("EUR", Town.id(MUNICIPALITY), Amount.of(1)));
 
             Page page = nodes("en", 1_280);
-            Response refusal = page.waitForResponse(
-                    "**/v1/transactions",
-                    () -> page.evaluate(
-                            "to => void (" + ISSUE + ")(to)",
-                            Town.id(MUNICIPALITY).toString()));
-            assertThat(refusal.status()).isEqualTo(503);
-            assertThat(refusal.text()).contains("BUSY", "1 bytes a minute");
+            assertThat((String) page.evaluate(
+                            FIRST_ANSWER_TO_ISSUE, Town.id(MUNICIPALITY).toString()))
+                    .startsWith("503 ")
+                    .contains("BUSY", "1 bytes a minute");
             page.context().close();
         }
         assertThat(errors).isEmpty();
