@@ -183,9 +183,11 @@ public final class RocksDbStorage implements Storage {
 
     /** Records an opening. Only a database that replaces a quarantined one may be empty without the operator's word. */
     private void tell(StoreWitness noted, Database database, Path databaseDirectory) throws IOException {
-        if (database.isEmpty() && !Files.exists(directory.resolve("db.damaged"))) {
+        if (database.isEmpty()) {
             Interrupts.shield(() -> {
-                noted.requireOwnOrDeclared(databaseDirectory);
+                if (!noted.awaitsReplacement(directory.resolve("db.damaged"))) {
+                    noted.requireOwnOrDeclared(databaseDirectory);
+                }
                 return null;
             });
         }

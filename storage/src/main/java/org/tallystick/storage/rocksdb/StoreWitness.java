@@ -79,9 +79,7 @@ record StoreWitness(Path file, Set<String> declaredLosses) {
 
     /** Before a database is opened. A copy that was left beneath a mount point lacks later blocks and votes. */
     void requireLatestOrDeclared(Path database) throws IOException {
-        Optional<Mark> noted = Mark.read(file);
-        Optional<Mark> found = Mark.read(database.resolve(MARK_OF_DATABASE));
-        if (noted.isPresent() && found.isPresent() && !found.get().continues(noted.get())) {
+        if (isSuperseded(database)) {
             requireDeclared("the ledger in " + database.getParent()
                     + " is an older copy, or not the one that this node last used. Mount its volume, or restore a backup."
                     + " To go on with this one");
@@ -95,6 +93,24 @@ record StoreWitness(Path file, Set<String> declaredLosses) {
                     + " is empty, as after a restore that was broken off. Mount its volume, or move it away and restore"
                     + " a backup. To begin with an empty store");
         }
+    }
+
+    /**
+     * Whether a quarantined database exists that no other has replaced yet. One whose mark cannot be read gets the benefit of the
+     * doubt, since it is known to be damaged.
+     */
+    boolean awaitsReplacement(Path quarantined) {
+        try {
+            return Files.exists(quarantined) && !isSuperseded(quarantined);
+        } catch (IOException e) {
+            return true;
+        }
+    }
+
+    private boolean isSuperseded(Path database) throws IOException {
+        Optional<Mark> noted = Mark.read(file);
+        Optional<Mark> found = Mark.read(database.resolve(MARK_OF_DATABASE));
+        return noted.isPresent() && found.isPresent() && !found.get().continues(noted.get());
     }
 
     /** A declared loss removes the file, so the next store has another code. */

@@ -122,6 +122,28 @@ class StoreWitnessTest {
     }
 
     @Test
+    void aQuarantinedDatabaseThatWasLeftThereExcusesNoLaterLoss() throws IOException {
+        storage().open(Hash.ZERO, 1).close();
+        assertThat(storage().quarantine(Hash.ZERO)).isPresent();
+        storage().open(Hash.ZERO, 1).close();
+
+        Files.move(home.resolve("store/db"), home.resolve("replacement"));
+
+        storage(codeOfRefusal()).open(Hash.ZERO, 1).close();
+        assertThatCode(() -> storage().open(Hash.ZERO, 1).close()).doesNotThrowAnyException();
+    }
+
+    @Test
+    void aDatabaseReplacesAQuarantinedOneAlsoIfTheCountOfThatIsDamaged() throws IOException {
+        storage().open(Hash.ZERO, 1).close();
+        assertThat(storage().quarantine(Hash.ZERO)).isPresent();
+
+        Files.writeString(home.resolve("store/db.damaged/openings"), "garbage");
+
+        assertThatCode(() -> storage().open(Hash.ZERO, 1).close()).doesNotThrowAnyException();
+    }
+
+    @Test
     void alsoWithoutAWitnessARunningNodeDoesNotResumeOnAnEmptyMountPoint() throws IOException {
         RocksDbStorage storage = RocksDbStorage.at(home.resolve("store"));
         storage.open(Hash.ZERO, 1).close();
