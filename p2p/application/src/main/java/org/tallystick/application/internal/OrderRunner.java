@@ -34,7 +34,7 @@ record OrderRunner(RunningKit kit, OrderStore orders) {
     private boolean advance(Hash order) {
         Standing standing = orders.summary(order).map(Summary::state).orElse(Standing.EXPIRED);
         if (standing == Standing.APPROVED) {
-            return orders.content(order).map(this::runSteps).orElse(false);
+            return runSteps(orders.content(order).orElseThrow(() -> Operation.refusal("StepsMissing")));
         } else if (standing.hasEnded()) {
             Clerk clerk = ServiceClerk.ofTask(kit);
             orders.content(order)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -138,6 +139,16 @@ class OrderRunnerTest {
 
         revertAfter(() -> now = END);
         assertThat(turn()).isTrue();
+    }
+
+    @Test
+    void healthNamesAnApprovedOrderWhoseStepsAreMissing() {
+        Chore chore = new OrderRunner(kit, orders).choreOf(ID, Duration.ZERO);
+
+        assertThat(chore.attempt()).isFalse();
+
+        assertThat(chore.warning().orElse("no warning")).contains(ID + ": StepsMissing");
+        assertThat(sent).isEmpty();
     }
 
     @Test
