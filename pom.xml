@@ -9,7 +9,7 @@
   <packaging>pom</packaging>
 
   <name>Tallystick</name>
-  <description>An embeddable peer-to-peer ledger for groups that share one record and trust no single keeper.</description>
+  <description>An embeddable blockchain library for Java, with Netty gossip, RocksDB storage and pluggable consensus.</description>
   <inceptionYear>2026</inceptionYear>
   <licenses>
     <license>
@@ -33,6 +33,7 @@
     <module>ledger-core</module>
     <module>ledger-core/bom</module>
     <module>ledger-core/testkit</module>
+    <module>ledger-core/tests</module>
     <module>ledger-core/contracts</module>
     <module>consensus</module>
     <module>consensus/simulations</module>
@@ -65,27 +66,37 @@
     <test.jvm.args />
     <!-- Test classes that run at the same time; in some modules most of their time is waiting. -->
     <test.processes>1</test.processes>
-    <!-- Most test JVMs end before the optimising compiler has paid for itself. Modules that compute much keep it.
-         Several JVMs run at once, so the serial collector wastes least. -->
-    <test.tuning>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.tuning>
-    <!-- For those modules: with less inlining the optimising compiler is through much sooner. -->
-    <test.optimising>-XX:+UseSerialGC -XX:MaxInlineLevel=3 -XX:FreqInlineSize=70 -XX:InlineSmallCode=500 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0</test.optimising>
+    <!-- The tags that the default tier leaves to -Pfull. -->
+    <excludedGroups>slow,architecture</excludedGroups>
+    <!-- Most test JVMs exit before the C2 compiler pays off. Several run at once, so the serial collector is cheapest. -->
+    <jvm.c1>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC</jvm.c1>
+    <!-- C2 with less inlining, which compiles much faster. -->
+    <jvm.c2>-XX:+UseSerialGC -XX:MaxInlineLevel=3 -XX:FreqInlineSize=70 -XX:InlineSmallCode=500 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0</jvm.c2>
+    <test.tuning>${jvm.c1}</test.tuning>
+    <!-- The tuning of CPU-bound modules. The profiles that run their slow tests switch it to C2. -->
+    <test.optimising>${jvm.c1}</test.optimising>
+    <!-- Test output goes to target/*-reports. -Dtest.quiet=false prints it on the console. -->
+    <test.quiet>true</test.quiet>
+    <!-- One line per module instead of two per class. Failures are always printed. -->
+    <surefire.printSummary>false</surefire.printSummary>
     <!-- The tests of the module consensus that consensus/simulations runs instead, so that no module waits for them. -->
     <test.simulations>**/sim/*Test.java,**/*SimulationTest.java,**/MutantsTest.java,**/OutageTest.java</test.simulations>
     <!-- Set by the profile "coverage". -->
     <coverage.agent />
+    <!-- A module that tests the classes of another one appends to the file of that module. -->
+    <coverage.data>${project.build.directory}/jacoco.exec</coverage.data>
     <test.flags>@{coverage.agent} -Xmx1g ${test.tuning} -Dfile.encoding=UTF-8 --enable-native-access=ALL-UNNAMED ${test.jvm.args}</test.flags>
-    <!-- The tag of acceptance tests that take too long for every build; each has a script of its own. -->
+    <!-- The tag of acceptance tests that take too long for every build; CONTRIBUTING.md has their commands. -->
     <acceptance.excluded>on-demand</acceptance.excluded>
+    <!-- A JUnit tag expression that selects acceptance tests; by default it matches all. -->
+    <acceptance.included>(any() | none())</acceptance.included>
 
-    <!-- The warnings that refuse the build; see the profile "gates". -->
+    <!-- The warnings that fail the build with -Pfull. -->
     <lint>-Xlint:all,-processing,-serial,-try,-missing-explicit-ctor${lint.of.module}</lint>
     <!-- Further warnings that one module switches off, each after a comma. -->
     <lint.of.module />
     <!-- The compiler stops at the first; to see all of them, use -Dwerror=-g. -->
     <werror>-Werror</werror>
-    <!-- The sources that Error Prone leaves out, as a regular expression. -->
-    <errorprone.excluded>.*/target/.*</errorprone.excluded>
 
     <!-- libraries -->
     <accp.version>2.5.0</accp.version>
@@ -129,7 +140,7 @@
     <awaitility.version>4.3.0</awaitility.version>
     <junit.version>5.14.4</junit.version>
 
-    <!-- build gates -->
+    <!-- static analysis -->
     <checkstyle.version>12.3.1</checkstyle.version>
     <errorprone.version>2.42.0</errorprone.version>
     <palantir.format.version>2.103.0</palantir.format.version>
@@ -137,7 +148,6 @@
     <plexus-compiler.version>2.15.0</plexus-compiler.version>
 
     <!-- plugins -->
-    <build-helper.plugin.version>3.6.1</build-helper.plugin.version>
     <checkstyle.plugin.version>3.6.0</checkstyle.plugin.version>
     <clean.plugin.version>3.5.0</clean.plugin.version>
     <compiler.plugin.version>3.15.0</compiler.plugin.version>
@@ -485,6 +495,7 @@
           <configuration>
             <forkCount>${test.processes}</forkCount>
             <argLine>${test.flags}</argLine>
+            <redirectTestOutputToFile>${test.quiet}</redirectTestOutputToFile>
             <useModulePath>false</useModulePath>
           </configuration>
         </plugin>
@@ -495,9 +506,11 @@
           <configuration>
             <forkCount>${test.processes}</forkCount>
             <argLine>${test.flags}</argLine>
+            <redirectTestOutputToFile>${test.quiet}</redirectTestOutputToFile>
             <useModulePath>false</useModulePath>
-            <!-- The classes, not the jar: tests find contracts and resources as those of the fast tier do. -->
+            <!-- The classes, not the jar: tests find contracts and resources as unit tests do. -->
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+            <groups>${acceptance.included}</groups>
             <excludedGroups>${acceptance.excluded}</excludedGroups>
           </configuration>
         </plugin>
@@ -558,6 +571,25 @@
             </execution>
           </executions>
         </plugin>
+        <plugin>
+          <groupId>com.diffplug.spotless</groupId>
+          <artifactId>spotless-maven-plugin</artifactId>
+          <version>${spotless.plugin.version}</version>
+          <configuration>
+            <java>
+              <includes>
+                <include>src/*/java/**/*.java</include>
+              </includes>
+              <palantirJavaFormat>
+                <version>${palantir.format.version}</version>
+              </palantirJavaFormat>
+              <removeUnusedImports />
+              <trimTrailingWhitespace />
+              <endWithNewline />
+            </java>
+            <lineEndings>UNIX</lineEndings>
+          </configuration>
+        </plugin>
       </plugins>
     </pluginManagement>
 
@@ -603,15 +635,19 @@
 
   <profiles>
     <profile>
-      <!-- The second tier of tests, instead of the first. .ci/acceptance installs the programs that it needs, and runs it. -->
+      <!-- Runs the classes named *IT. Use .ci/acceptance, which installs the programs that they need. -->
       <id>acceptance</id>
+      <properties>
+        <excludedGroups />
+        <test.optimising>${jvm.c2}</test.optimising>
+      </properties>
       <modules>
         <module>examples/acceptance</module>
       </modules>
       <build>
         <plugins>
           <plugin>
-            <!-- Of the first tier only the random tests run again, at their full length; .ci/long asks for them. -->
+            <!-- Of the unit tests only the randomised ones run, at full length, for .ci/long. -->
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
@@ -639,11 +675,11 @@
       </build>
     </profile>
     <profile>
-      <!-- Writes target/site/jacoco in each module: what the module's own tests of the first tier cover. -->
+      <!-- Records the coverage of all unit tests, slow ones included. .ci/coverage runs it, then reports and checks. -->
       <id>coverage</id>
       <properties>
-        <!-- They run in the module whose classes they cover. -->
-        <test.simulations>none</test.simulations>
+        <excludedGroups />
+        <test.optimising>${jvm.c2}</test.optimising>
       </properties>
       <build>
         <plugins>
@@ -653,6 +689,7 @@
             <version>${jacoco.plugin.version}</version>
             <configuration>
               <propertyName>coverage.agent</propertyName>
+              <destFile>${coverage.data}</destFile>
             </configuration>
             <executions>
               <execution>
@@ -667,14 +704,9 @@
                 </configuration>
               </execution>
               <execution>
-                <id>report</id>
-                <goals>
-                  <goal>report</goal>
-                </goals>
-              </execution>
-              <execution>
                 <!-- Attachments, the built-in contracts, the gateway and the projection must stay covered. -->
                 <id>minimum-coverage</id>
+                <phase>none</phase>
                 <goals>
                   <goal>check</goal>
                 </goals>
@@ -716,6 +748,18 @@
       </build>
     </profile>
     <profile>
+      <!-- A test that is selected by name runs whatever its tags are. -->
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups />
+      </properties>
+    </profile>
+    <profile>
       <id>linux-on-arm</id>
       <activation>
         <os>
@@ -740,36 +784,47 @@
       </properties>
     </profile>
     <profile>
-      <!-- Everything strict. On unless -Dquick is given, which is for trying something out, never for a commit. -->
-      <id>gates</id>
-      <activation>
-        <property>
-          <name>!quick</name>
-        </property>
-      </activation>
+      <!-- Adds static analysis, the architecture rules and the slow tests. -->
+      <id>full</id>
+      <properties>
+        <excludedGroups />
+        <test.optimising>${jvm.c2}</test.optimising>
+      </properties>
       <modules>
-        <module>ledger-core/gates.xml</module>
+        <module>examples/acceptance</module>
       </modules>
       <build>
         <plugins>
           <plugin>
+            <!-- After a default build the compiler would find its classes up to date, and Error Prone would check nothing. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>force-recompilation</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes>
+                        <include>classes/**</include>
+                        <include>test-classes/**</include>
+                        <include>generated-sources/annotations/**</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
-            <version>${spotless.plugin.version}</version>
-            <configuration>
-              <java>
-                <includes>
-                  <include>src/*/java/**/*.java</include>
-                </includes>
-                <palantirJavaFormat>
-                  <version>${palantir.format.version}</version>
-                </palantirJavaFormat>
-                <removeUnusedImports />
-                <trimTrailingWhitespace />
-                <endWithNewline />
-              </java>
-              <lineEndings>UNIX</lineEndings>
-            </configuration>
             <executions>
               <execution>
                 <id>format</id>
@@ -854,8 +909,8 @@
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XepDisableWarningsInGeneratedCode</arg>
-                <arg>-XepExcludedPaths:${errorprone.excluded}</arg>
-                <!-- Error Prone refuses on warnings too, except for a few that are a matter of taste. -->
+                <arg>-XepExcludedPaths:.*/target/.*</arg>
+                <!-- Error Prone warnings fail the build too, except for a few that are a matter of taste. -->
                 <arg>-Xep:CollectionUndefinedEquality:OFF</arg>
                 <arg>-Xep:EnumOrdinal:OFF</arg>
                 <arg>-Xep:FutureReturnValueIgnored:OFF</arg>
@@ -883,18 +938,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <!-- Leaves out what is only for people who change this library to find out: see CONTRIBUTING.md. -->
-      <id>quick</id>
-      <activation>
-        <property>
-          <name>quick</name>
-        </property>
-      </activation>
-      <properties>
-        <excludedGroups>gate</excludedGroups>
-      </properties>
     </profile>
     <profile>
       <!-- A warning that compilers before 21 do not know, and that plain constructors set off without cause. -->

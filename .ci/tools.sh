@@ -4,6 +4,12 @@
 for bin in /usr/lib/postgresql/*/bin; do PATH=$PATH:$bin; done
 export PATH="$root/target/tools/usr/bin:$PATH"
 
+# Published test vectors. Without them, the tests that need them are skipped.
+if [ -d "$root/../shared/vectors" ]; then
+    TALLYSTICK_VECTORS=$(cd "$root/../shared/vectors" && pwd)
+    export TALLYSTICK_VECTORS
+fi
+
 # Installs the missing ones of some programs, all with one call of apt-get: tools COMMAND:DEBIAN_PACKAGE...
 # A library is named by its directory, in place of a command.
 tools() {

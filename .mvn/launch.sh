@@ -62,9 +62,10 @@ show_progress() {
     return $outcome
 }
 
-# Packages the module and the modules that it needs, without tests and gates.
+# Packages the module and the modules that it needs, without tests. Downloads are logged for show_progress.
 run_maven() {
-    cd "$root" && mvn -B -Dstyle.color=never -Dquick -Dmaven.test.skip=true -pl "$module" -am package </dev/null 2>&1 &&
+    cd "$root" && mvn -B -Dstyle.color=never -Dorg.slf4j.simpleLogger.log.org.apache.maven.cli.transfer=info \
+        -Dmaven.test.skip=true -pl "$module" -am package </dev/null 2>&1 &&
         echo 'The build succeeded.'
 }
 

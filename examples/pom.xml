@@ -182,7 +182,7 @@
                   <goal>verify</goal>
                 </goals>
                 <configuration>
-                  <groups>own-jvm</groups>
+                  <groups>own-jvm &amp; ${acceptance.included}</groups>
                   <excludedGroups>${acceptance.excluded}</excludedGroups>
                   <reuseForks>false</reuseForks>
                   <summaryFile>${project.build.directory}/failsafe-reports/own-jvm-summary.xml</summaryFile>

@@ -15,12 +15,6 @@
 
   <properties>
     <test.tuning>${test.optimising}</test.tuning>
-    <test.processes>2</test.processes>
-    <!-- gates.xml makes these checks while this module is being compiled. -->
-    <spotless.check.skip>true</spotless.check.skip>
-    <checkstyle.skip>true</checkstyle.skip>
-    <!-- The tests compile the test kit too. Its own module checks it, by the stricter rules of main code. -->
-    <errorprone.excluded>.*/(target|ledger-core/testkit/src/main)/.*</errorprone.excluded>
   </properties>
 
   <dependencies>
@@ -49,17 +43,6 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
-      <groupId>tools.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>software.amazon.cryptools</groupId>
-      <artifactId>AmazonCorrettoCryptoProvider</artifactId>
-      <classifier>${accp.classifier}</classifier>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
       <scope>test</scope>
@@ -71,25 +54,6 @@
       <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <!-- The test kit needs the core, so the core's tests cannot depend on its jar: they compile its sources. -->
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <version>${build-helper.plugin.version}</version>
-        <executions>
-          <execution>
-            <id>test-kit</id>
-            <goals>
-              <goal>add-test-source</goal>
-            </goals>
-            <configuration>
-              <sources>
-                <source>testkit/src/main/java</source>
-              </sources>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -13,6 +13,11 @@
   <name>Tallystick: p2p</name>
   <description>The Netty transport behind the transport extension point.</description>
 
+  <properties>
+    <!-- These tests mostly wait for sockets and timeouts. -->
+    <test.processes>3</test.processes>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.tallystick</groupId>

@@ -29,7 +29,7 @@ jobs:
           java-version: ${{ matrix.java }}
           cache: maven
       - name: Build, check and test
-        run: mvn -B verify
+        run: mvn -B verify -Pfull
       - name: Keep the test reports of a failure
         if: failure()
         uses: actions/upload-artifact@v4
@@ -39,7 +39,7 @@ jobs:
           retention-days: 7
 
   coverage:
-    name: Coverage of the fast tier
+    name: Coverage
     runs-on: ubuntu-latest
     timeout-minutes: 45
     steps:
@@ -50,7 +50,7 @@ jobs:
           java-version: '17'
           cache: maven
       - name: Measure and check the coverage
-        run: mvn -B verify -Dquick -Pcoverage
+        run: .ci/coverage
       - name: Keep the reports
         if: always()
         uses: actions/upload-artifact@v4
@@ -74,9 +74,17 @@ jobs:
         run: .ci/javascript
 
   acceptance:
-    name: Acceptance tier and long runs
+    name: ${{ matrix.command }}
     runs-on: ubuntu-latest
     timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        command:
+          - .ci/acceptance --shard 1/3
+          - .ci/acceptance --shard 2/3
+          - .ci/acceptance --shard 3/3
+          - .ci/long
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
@@ -87,14 +95,12 @@ jobs:
             17
           cache: maven
       - name: Test with real clusters, programs and a browser
-        run: .ci/acceptance
-      - name: Long runs
-        run: .ci/long
+        run: ${{ matrix.command }}
       - name: Keep the test reports and screenshots of a failure
         if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: acceptance-reports
+          name: acceptance-reports-${{ strategy.job-index }}
           path: |
             **/target/failsafe-reports
             **/target/long-run-reports

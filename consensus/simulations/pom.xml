@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
   Maven starts a module only when those that it needs have passed their tests. The simulations take minutes, so they
-  run here, beside the modules that need the engines. Their sources stand with the other tests of the engines.
+  run here, in parallel with the modules that need the engines. Their sources are with the other tests of the engines.
 -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
@@ -20,11 +20,12 @@
   <description>Runs the tests of the consensus engines that simulate whole clusters.</description>
 
   <properties>
-    <!-- With the optimising compiler, and in one JVM: a second one would compile the same code again. -->
+    <!-- One JVM: a second one would JIT-compile the same code again. -->
     <test.tuning>${test.optimising}</test.tuning>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <consensus.directory>${project.basedir}/..</consensus.directory>
+    <coverage.data>${consensus.directory}/target/jacoco.exec</coverage.data>
   </properties>
 
   <dependencies>

@@ -59,30 +59,6 @@
     </dependency>
   </dependencies>
 
-  <build>
-    <plugins>
-      <plugin>
-        <!-- The descriptor stands apart, because the core compiles src/main/java as a part of its own tests. -->
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <version>${build-helper.plugin.version}</version>
-        <executions>
-          <execution>
-            <id>module-descriptor</id>
-            <goals>
-              <goal>add-source</goal>
-            </goals>
-            <configuration>
-              <sources>
-                <source>src/main/module</source>
-              </sources>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
-
   <profiles>
     <profile>
       <!-- Only these types of the kit are promised; see ledger-core/docs/reference/compatibility.md. -->

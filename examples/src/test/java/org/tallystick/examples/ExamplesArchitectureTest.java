@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.testkit.architecture.ModuleClasses;
 
 /** Examples are programs, so they may print and exit, but they use the library as everyone else has to. */
-@Tag("gate")
+@Tag("architecture")
 class ExamplesArchitectureTest {
     @Test
     void examplesUseOnlyWhatApplicationsCanUse() {

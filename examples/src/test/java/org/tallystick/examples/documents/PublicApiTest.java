@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.api.Ledger;
 
 /** Keeps the API that {@code compatibility.md} promises small enough to learn, and to keep. */
-@Tag("gate")
+@Tag("architecture")
 class PublicApiTest {
     private static final int MAX_PROMISED_TYPES = 225;
     private static final int MAX_KIT_TYPES = 45;

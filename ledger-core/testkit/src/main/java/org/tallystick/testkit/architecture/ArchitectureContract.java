@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** What holds in every library module. A module applies it by extending this class, with nothing in it, in its tests. */
-@Tag("gate")
+@Tag("architecture")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS) // reads the classes once
 public abstract class ArchitectureContract {
     private final JavaClasses classes = ModuleClasses.ofThisModule();

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A rule that never fires is worse than none, so each is shown to fire. */
-@Tag("gate")
+@Tag("architecture")
 class ArchitectureRulesTest {
     private static final List<String> OFFENCES = violations(new BannedCalls(), Offender.class);
 
